@@ -7,7 +7,7 @@ from functools import cache
 from importlib import import_module
 from typing import Annotated, Any
 
-from sos_constructs.cli.groups import in_words, write_commands
+from sos_constructs.cli.groups import Fitting, in_words, write_commands
 
 import typer
 from typer.core import TyperGroup
@@ -41,6 +41,8 @@ def load(name: str) -> Any:
 class Commands(TyperGroup):
     """Those of :data:`COMMANDS`."""
 
+    context_class = Fitting
+
     @property
     def commands(self) -> dict[str, Any]:  # the group's own is a dict that is filled at once
         return {name: load(name) for name in COMMANDS}
@@ -67,7 +69,6 @@ app = typer.Typer(
     cls=Commands,
     no_args_is_help=True,
     rich_markup_mode=None,
-    context_settings={"max_content_width": 120},
     pretty_exceptions_enable=False,
     pretty_exceptions_show_locals=False,
 )

@@ -165,7 +165,7 @@ def diff(
 
 def check(
     ctx: typer.Context,
-    files: Annotated[list[Path], typer.Argument(help="Layer files, YAML or TOML.", metavar="FILE...")],
+    files: Annotated[list[Path], typer.Argument(help="Layer files, YAML or TOML; - is YAML on standard input.", metavar="FILE...")],
     env: EnvironmentOption = "production",
     layer: LayersOption = None,
     waive: WaiveOption = None,

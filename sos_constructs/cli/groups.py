@@ -7,9 +7,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping, Sequence
+from functools import partial
+from shutil import get_terminal_size
 from typing import Any
 
+import typer
 from typer.core import TyperGroup, TyperOption
+
+
+class Fitting(typer.Context):
+    """Its help fits terminals from 40 columns on. click takes 50 at least, and 30 of them for the names of options."""
+
+    def make_formatter(self) -> Any:
+        """In a narrow terminal each explanation stands below its option."""
+        columns = min(max(get_terminal_size().columns, 40), 120)
+        formatter: Any = self.formatter_class(width=self.terminal_width or columns - 2)
+        if formatter.width < 60:
+            formatter.write_dl = partial(formatter.write_dl, col_max=2)
+        return formatter
 
 
 class Group(TyperGroup):
@@ -33,6 +48,7 @@ def in_words(command: Any) -> Any:
     It names what an option or an argument takes, where typer writes Python's types: ``--env ENV`` for ``--env <str>``. Lines that are indented,
     such as commands to copy, stay lines, where click makes a paragraph of them (its mark for that is a backspace).
     """
+    command.context_class = Fitting
     command.help = re.sub("\n\n(?= )", "\n\n\b\n", command.help or "")
     for each in getattr(command, "commands", {}).values():
         in_words(each)

@@ -59,7 +59,12 @@ def _environment(ctx: typer.Context, param: typer.CallbackParam, value: str) -> 
 EnvironmentOption = Annotated[str, typer.Option("--env", "-e", help="Environment to begin with.", autocompletion=complete_environment, callback=_environment)]
 LayersOption = Annotated[
     list[str] | None,
-    typer.Option("--layer", "-l", help="A layer over it: a YAML or TOML file, or file.py:NAME. May be repeated; the last one holds.", metavar="LAYER"),
+    typer.Option(
+        "--layer",
+        "-l",
+        help="A layer over it: a YAML or TOML file, - for standard input, or file.py:NAME. May be repeated; the last one holds.",
+        metavar="LAYER",
+    ),
 ]
 SectionsOption = Annotated[
     list[str] | None, typer.Option("--section", "-s", help="Only this section; may be repeated.", autocompletion=complete_section, metavar="SECTION")

@@ -7,6 +7,7 @@ Every scalar of YAML stays the text that was written, and the catalogue decides 
 from __future__ import annotations
 
 import re
+import sys
 from collections.abc import Mapping
 from itertools import takewhile
 from pathlib import Path
@@ -43,20 +44,22 @@ class LayerFile:
 
 
 def scan(path: Path) -> LayerFile:
-    """What stands in a layer file, right or wrong.
+    """What stands in a layer file, right or wrong. ``-`` is YAML on standard input.
 
     :raises InvalidOption: for a file that does not exist, is not UTF-8, is neither ``.yaml``, ``.yml`` nor ``.toml``, or is not TOML.
     """
     scanners = {".yaml": _scan_yaml, ".yml": _scan_yaml, ".toml": _scan_toml}
-    if path.suffix not in scanners:
+    piped = path == Path("-")
+    suffix = ".yaml" if piped else path.suffix
+    if suffix not in scanners:
         raise InvalidOption("path", str(path), f"must end with one of {', '.join(scanners)}")
     try:
-        text = path.read_text(encoding="utf-8-sig")
+        text = _standard_input() if piped else path.read_text(encoding="utf-8-sig")
     except OSError as error:
         raise InvalidOption("path", str(path), f"cannot be read: {error.strerror}") from None
     except UnicodeDecodeError:
         raise InvalidOption("path", str(path), "is not UTF-8 text") from None
-    return scanners[path.suffix](path, text)
+    return scanners[suffix](path, text)
 
 
 def read_file(path: Path) -> LayerFile:
@@ -70,6 +73,13 @@ def read_file(path: Path) -> LayerFile:
             "path", str(path), "is not a layer file:\n  " + "\n  ".join(f"line {number}: {file.errors[number]}" for number in sorted(file.errors))
         )
     return file
+
+
+def _standard_input() -> str:
+    if sys.stdin.closed:
+        raise InvalidOption("path", "-", "can be given once only: standard input has been read already")
+    with sys.stdin:
+        return sys.stdin.buffer.read().decode("utf-8-sig")
 
 
 def _scan_yaml(_: Path, text: str) -> LayerFile:

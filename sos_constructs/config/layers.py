@@ -75,7 +75,8 @@ class Layer:
     def from_file(cls, path: str | Path, *, name: str | None = None, reason: Annotated[str | None, MAY_BE_EMPTY] = None) -> Layer:
         """Read a YAML or TOML file with flat keys, as in the docs.
 
-        :param path: a ``.yaml``, ``.yml`` or ``.toml`` file. Of YAML only what a flat file needs is read: ``KEY: value``, lists, comments.
+        :param path: a ``.yaml``, ``.yml`` or ``.toml`` file, or ``-`` for YAML on standard input. Of YAML only what a flat file needs is read:
+            ``KEY: value``, lists, comments.
         :param name: default: the file's name.
         :param reason: why these values are what they are (default: what the comment at the head of the file says).
         :raises ValueError: naming the file and every line that is wrong.

@@ -99,7 +99,7 @@ FIXED = (
         for kind, fields in _FIXED.items()
     ),
     Row(id="node-driver", kinds=("storage.k8s.io/CSINode",), fields=("spec drivers [] **",), when="is still listed", consequence=Consequence.FORBIDDEN,
-        why="What a node says of a storage driver is fixed while the driver is there.", source="pkg/apis/storage/validation/validation.go, ValidateCSINodeUpdate"),
+        why="What a node says of a storage driver is fixed while the driver is there: remove its entry, apply, and add it again.", source="pkg/apis/storage/validation/validation.go, ValidateCSINodeUpdate"),
     Row(id="signing-request", kinds=("certificates.k8s.io/CertificateSigningRequest",), fields=("spec **",), consequence=Consequence.RECREATE,
         why="The API server keeps the request as it was made, without a word: delete and create it.", source="pkg/registry/certificates/certificates/strategy.go, PrepareForUpdate"),
 )

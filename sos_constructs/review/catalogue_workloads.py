@@ -23,7 +23,7 @@ FIRST = (
     Row(id="claim-in-template", kinds=(*_ALL, *_SETS), fields=("spec template spec volumes [] persistentVolumeClaim **",), when="was there", consequence=Consequence.DATA_LOSS,
         why="The pods turn to another volume, or to none: what lies on the old claim is not moved there.", source="Kubernetes documentation, Persistent Volumes"),
     Row(id="template-labels", kinds=(*_ALL, *_SETS), fields=("spec template metadata labels **",), when="selector no longer matches", consequence=Consequence.FORBIDDEN,
-        why="The selector must find the pods that the template makes.", source=f"{_APPS}, ValidatePodTemplateSpecForStatefulSet, ValidatePodTemplateSpecForReplicaSet"),
+        why="The selector must find the pods that the template makes: keep the labels that it names, and add others beside them.", source=f"{_APPS}, ValidatePodTemplateSpecForStatefulSet, ValidatePodTemplateSpecForReplicaSet"),
     Row(id="claim-template-gone", kinds=("apps/StatefulSet",), fields=("spec volumeClaimTemplates", "spec volumeClaimTemplates []"), when="left out now", consequence=Consequence.DATA_LOSS, refused=True,
         why="The API server refuses it; a StatefulSet re-created without it starts its pods without their volumes.", source=_STATEFUL),
 )

@@ -426,3 +426,12 @@ def test_what_is_explained_is_what_the_layers_say():
     expected = resolve(SOS, (ENVIRONMENTS["staging"], Layer.from_file("eu.yaml")))
     for row in told("list", "--env", "staging", "--layer", "eu.yaml"):
         assert (row["value"], row["layer"], row["reason"]) == (expected[row["key"]].text, expected[row["key"]].layer, expected[row["key"]].reason)
+
+
+@pytest.mark.parametrize(
+    ("words", "code", "said"),
+    [("check -", 0, "nothing wrong"), ("explain TZ --layer -", 0, "Europe/Berlin"), ("diff --layer - --layer -", 2, "can be given once only")],
+)
+def test_a_layer_may_come_from_standard_input(words: str, code: int, said: str):
+    done = CliRunner().invoke(app, ["config", *words.split()], input="\ufeffTZ: Europe/Berlin\r\n")
+    assert (done.exit_code, said in done.output) == (code, True), done.output

@@ -69,6 +69,13 @@ def test_a_terminal_of_any_width_shows_everything(folder: Path, piped: dict[str,
         assert (words, colours if len(env) > 1 or width == 200 else []) == (words, [])
 
 
+def test_help_fits_a_narrow_terminal(folder: Path):
+    """But for what must stay in one line: the spellings of an option, and lines to copy."""
+    for done in run([[*words.split(), "--help"] for words in ("", *commands())], folder, out=40, env={"COLUMNS": "40"}):
+        assert done.code == 0
+        assert [line for line in done.out.splitlines() if len(line) > 40 and not re.search("^  -|sosctl|^ +# ", line)] == []
+
+
 def test_a_locale_without_arrows_is_no_crash(folder: Path, piped: dict[str, Done]):
     for words, done in run_all(folder, PYTHONIOENCODING="ascii").items():
         if words != "secrets seal":

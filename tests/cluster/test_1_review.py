@@ -13,7 +13,7 @@ from tests.review.server import asking, recorded
 from tests.review.server.samples import samples
 from tests.review.test_verdicts import read
 
-EVERY = 40
+EVERY = 7
 """Of the recorded cases one in so many is asked."""
 
 
@@ -27,6 +27,7 @@ def there(version: str) -> Iterator[None]:
 def test_the_recorded_verdicts_are_the_api_servers():
     known = recorded.verdicts()
     cases = list(known)[::EVERY]
+    assert len(cases) >= 400
     assert asking.verdicts(cases) == {case: known[case] for case in cases}
 
 

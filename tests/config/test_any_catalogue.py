@@ -105,6 +105,8 @@ def test_every_catalogue_compiles(drawn: list[list[Section]], tmp_path_factory: 
             assert not [error.message for each in (defaults, typed) for error in Draft202012Validator(made).iter_errors(each)]
     assert written > CATALOGUES, "most are taken"
     assert compiled(folder) == []
+    if cdk8s_cli.missing():
+        pytest.skip("Python compiles, and TypeScript was not tried: `make prose` brings tsc")
 
 
 @pytest.mark.parametrize(
@@ -131,5 +133,5 @@ def compiled(folder: Path) -> list[str]:
     commands = [[*python, *sorted(path.name for path in folder.glob("*.py"))]]
     if not cdk8s_cli.missing():
         commands.append([str(NODE), str(TSC), *STRICT, "--noEmit", *sorted(path.name for path in folder.glob("*.ts"))])
-    said = [subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False).stdout for command in commands]
-    return [line for text in said for line in text.splitlines()]
+    runs = [subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False) for command in commands]
+    return [f"exit code {done.returncode}: {done.stdout}{done.stderr}" for done in runs if done.returncode or done.stdout]

@@ -37,7 +37,7 @@ CONSEQUENCES = (
     Row(id="postgres-databases", kinds=("/ConfigMap",), fields=("data databases.json **",), when="of HaPostgres", consequence=Consequence.RELOAD,
         why="The primary's agent compares and acts; it never drops a database, a role or a table.", source=_POSTGRES),
     Row(id="postgres-store", kinds=("/ConfigMap",), fields=("data backup.json backup store **",), when="of HaPostgres", consequence=Consequence.RELOAD,
-        why="New changes go to the new store, where a first backup begins within five minutes. The old backups stay where they are; nothing deletes them any more.", source="sos_constructs/engines/postgres/backup/agent/archive.py, store"),
+        why="New changes go to the new store, where a first backup begins within a minute. The old backups stay where they are; nothing deletes them any more.", source="sos_constructs/engines/postgres/backup/agent/archive.py, store"),
     Row(id="postgres-backup", kinds=("/ConfigMap",), fields=("data backup.json **",), when="of HaPostgres", consequence=Consequence.RELOAD,
         why="The container archive reads it before each step.", source="sos_constructs/engines/postgres/backup/agent/archive.py, declared"),
     Row(id="postgres-agent-code", kinds=("/ConfigMap",), fields=("binaryData agent.zip",), when="code of the agent", consequence=Consequence.RESTART,
