@@ -9,19 +9,19 @@ import re
 import statistics
 
 from tests.cluster import breakable, ha_redis, redis_charts
-from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, FREEZE, FREEZE_API, KILL, MOVE, ROLLOUT, Outcome
+from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, MOVE, ROLLOUT, Outcome
 from tools.bench import percentile
 
 NAMESPACE = "redis-bench"
-FAULTS = DELETE, MOVE, DRAIN, ROLLOUT, KILL, FREEZE, CUT, CRASH, FREEZE_API
+FAULTS = DELETE, MOVE, DRAIN, ROLLOUT, KILL, EMPTY, FREEZE, CUT, CRASH, FREEZE_API
 HEADER = (
-    "| event | rounds | gap median | p95 | max | acknowledged | lost | confirmed by `WAIT 1` | lost | acknowledged after its return |",
-    "|---|---|---|---|---|---|---|---|---|---|",
+    "| event | rounds | gap median | p95 | acknowledged, then lost | confirmed by `WAIT 1`, then lost | messages missed | acknowledged after its return |",
+    "|---|---|---|---|---|---|---|---|",
 )
 NOTE = (
-    "Three members of the size `laptop`. Four clients use `redis-service` from another node, half of them with `WAIT 1`, and one goes on asking the former "
-    "primary's pod. A gap is the longest time without an acknowledged write. The last column: for how long the former primary acknowledged writes after it "
-    "had come back, at worst. Rows may be of several runs."
+    "Three members of the size `laptop`. Three writers, a publisher and a subscriber use `redis-service` from another node. Two more writers stay with the "
+    "former primary's pod. One writer of each group uses `WAIT 1`. Plain writes count through the Service only. A gap is the longest time without an "
+    "acknowledged write. The last column says for how long a replaced primary acknowledged writes after its return, at worst. Rows may be of several runs."
 )
 
 
@@ -37,7 +37,7 @@ def measure(rounds: int, only: str) -> tuple[list[str], str]:
                 continue
             if first is not None:
                 redis_charts.use(redis, first)
-            rows.append(row(name, ha_redis.drill(redis, fault, tool, rounds)))
+            rows.append(row(name, fault, [ha_redis.drill(redis, fault, tool) for _ in range(rounds)]))
             print(rows[-1], flush=True)
     return rows, NOTE
 
@@ -48,8 +48,15 @@ def events() -> dict[str, tuple[ha_redis.Fault, str | None]]:
     return plain | {f"{DELETE.name}, {way}": (DELETE, first) for way, first in redis_charts.WAYS.items()}
 
 
-def row(name: str, found: Outcome) -> str:
+def row(name: str, fault: ha_redis.Fault, found: list[Outcome]) -> str:
     """One line of the table."""
-    seconds = [f"{value:.2f} s" for value in (statistics.median(found.gaps), percentile(found.gaps, 0.95), max(found.gaps))]
-    counts = [f"{len(each):,}" for each in (found.plain.acknowledged, found.lost, found.waited.acknowledged, found.waited_lost)]
-    return f"| {' | '.join([name, str(len(found.gaps)), *seconds, *counts])} | {found.late:.2f} s |"
+    gaps = [each.plain.gap for each in found]
+    seconds = [f"{value:.2f} s" for value in (statistics.median(gaps), percentile(gaps, 0.95))]
+    counts = (
+        [(len(each.lost), len(each.plain.acknowledged)) for each in found],
+        [(len(each.waited_lost), len(each.waited.acknowledged)) for each in found],
+        [(each.stream.missed, each.stream.sent) for each in found],
+    )
+    shares = [f"{sum(part for part, _ in pairs):,} of {sum(total for _, total in pairs):,}" for pairs in counts]
+    late = "" if fault.planned else f"{max(each.late for each in found):.2f} s"
+    return f"| {' | '.join([name, str(len(found)), *seconds, *shares, late])} |"

@@ -11,12 +11,12 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import replace
-from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
 from sos_constructs import SecretHandle
 from sos_constructs.engines.redis import PYTHON, VALKEY, HaRedis
+from sos_constructs.engines.redis.names import DATA_DIR
 
 import attrs
 import cdk8s
@@ -209,6 +209,12 @@ def _kill(redis: Redis, primary: str, tool: Breakable) -> Heal:
     return _nothing
 
 
+def _empty(redis: Redis, primary: str, tool: Breakable) -> Heal:
+    """Its container starts again with nothing on its volume."""
+    kube.kubectl("exec", primary, "-n", redis.namespace, "-c", "redis", "--", "sh", "-ec", f"rm -r {DATA_DIR}/*")
+    return _kill(redis, primary, tool)
+
+
 def _move(redis: Redis, primary: str, _tool: Any) -> Heal:
     """As a person does it, at any Sentinel. No pod stops."""
     address = next(pod["status"]["podIP"] for name, pod in sorted(redis.pods().items()) if name != primary)
@@ -279,6 +285,7 @@ DRAIN = Fault("node drained", _drain, lasts=5, planned=True, breaks=False)
 ROLLOUT = Fault("rolling update", _rollout, planned=True, breaks=False)
 MOVE = Fault("primary moved by hand", _move, planned=True, breaks=False)
 KILL = Fault("server killed", _kill)
+EMPTY = Fault("server back without data", _empty)
 FREEZE = Fault("pod frozen", _freeze, lasts=8)
 CUT = Fault("node cut off", _on_node("cut", "heal"), lasts=12)
 CRASH = Fault("node crashed", _on_node("crash", "heal"), lasts=12)
@@ -300,44 +307,41 @@ def installed(namespace: str, tool: Breakable | None, **options: Any) -> Iterato
 
 @attrs.frozen
 class Outcome:
-    """What clients were told while something happened to the primary, once or again and again."""
+    """What clients were told while something happened to the primary."""
 
     plain: Ledger
     waited: Ledger
-    """Of clients that counted a write only when ``WAIT 1`` had confirmed it."""
+    """Of clients that counted a write only when ``WAIT 1`` had confirmed it. One of them stays with the former primary."""
+    stream: Stream
     lost: list[str]
     """Acknowledged by the plain kind, and not there."""
     waited_lost: list[str]
-    gaps: list[float]
-    """For each time, how long no write was acknowledged, in seconds."""
     late: float
     """For how many seconds a former primary acknowledged writes after it had come back: a client on its node goes on asking its pod."""
 
 
-def drill(redis: Redis, fault: Fault, tool: Breakable, rounds: int = 1) -> Outcome:
-    """Writers go on while it happens, and until all is well again."""
-    redis.ask(redis.wait_healthy(), "flushall")  # so that nothing is evicted, and counts as lost
+def drill(redis: Redis, fault: Fault, tool: Breakable) -> Outcome:
+    """Writers, a publisher and a subscriber go on while it happens, and until all is well again."""
+    primary = redis.wait_healthy()
+    redis.ask(primary, "flushall")  # so that nothing is evicted, and counts as lost
     plain = redis.ledger(tool, writers=2, pause=PAUSE_SECONDS)
-    waited = replace(plain, wait=True, acknowledged={}, refused={})
-    began, late = list[float](), [0.0]
-    with plain.running(), waited.running():
-        for _ in range(rounds):
-            primary = redis.wait_healthy()
-            beside = redis.ledger(tool, writers=1, pause=PAUSE_SECONDS, beside=primary)
-            time.sleep(SETTLED_SECONDS)
-            with beside.running():
-                began.append(time.monotonic())
-                heal = fault.strike(redis, primary, tool)
-                time.sleep(fault.lasts)
-                back = time.monotonic()
-                heal()
-                time.sleep(QUIET_SECONDS)
-                leads = redis.wait_healthy()
-            if leads != primary:
-                late += [when - back for when in beside.acknowledged.values()]
-        time.sleep(2)
-    gaps = [plain.gap_between(start, end) for start, end in pairwise([*began, time.monotonic()])]
-    return Outcome(plain, waited, plain.lost(), waited.lost(), gaps, max(late))
+    waited = replace(plain, wait=True, writers=1, acknowledged={}, refused={})
+    beside = redis.ledger(tool, writers=1, pause=PAUSE_SECONDS, beside=primary)
+    waited_beside = replace(beside, wait=True, acknowledged=waited.acknowledged, refused={})
+    stream = Stream(plain.connect, plain.password, plain.tls, plain.enter)
+    with plain.running(), waited.running(), beside.running(), waited_beside.running(), stream.running():
+        time.sleep(SETTLED_SECONDS)
+        heal = fault.strike(redis, primary, tool)
+        try:
+            time.sleep(fault.lasts)
+            back = time.monotonic()
+        finally:
+            heal()
+        time.sleep(QUIET_SECONDS)
+        leads, healthy = redis.wait_healthy(), time.monotonic()
+        kube.poll("clients write again", lambda: max(plain.acknowledged.copy().values()) > healthy, 60, 0.1)
+    late = max([back, *beside.acknowledged.values()]) - back if leads != primary else 0.0
+    return Outcome(plain, waited, stream, plain.lost(), waited.lost(), late)
 
 
 def line(what: str, ledger: Ledger, lost: list[str]) -> str:

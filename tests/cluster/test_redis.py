@@ -8,7 +8,7 @@ import pytest
 
 from tests.cluster import ha_redis, redis_charts
 from tests.cluster.breakable import Breakable
-from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, FREEZE, FREEZE_API, KILL, ROLLOUT, Fault, Redis, drill, line
+from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, ROLLOUT, Fault, Redis, drill, line
 
 
 @pytest.fixture(scope="module")
@@ -18,7 +18,7 @@ def redis(version: str, tool: Breakable | None) -> Iterator[Redis]:
         yield made
 
 
-RARER = (DRAIN, ROLLOUT, KILL, FREEZE, CUT, CRASH, FREEZE_API)
+RARER = (DRAIN, ROLLOUT, KILL, EMPTY, FREEZE, CUT, CRASH, FREEZE_API)
 
 
 @pytest.mark.parametrize("fault", [DELETE, *(pytest.param(fault, marks=pytest.mark.release) for fault in RARER)], ids=lambda fault: fault.name)
@@ -26,6 +26,8 @@ def test_writes_survive(redis: Redis, tool: Breakable, figure: list[str], fault:
     """Planned moves lose nothing, and nothing loses what a replica has confirmed."""
     outcome = drill(redis, fault, tool)
     figure += [line(fault.name, outcome.plain, outcome.lost), line(fault.name, outcome.waited, outcome.waited_lost)]
+    figure.append(f"Redis, {fault.name}: {outcome.stream.missed} of {outcome.stream.sent:,} messages missed")
+    assert outcome.stream.heard
     assert outcome.plain.acknowledged
     assert outcome.waited.acknowledged
     assert outcome.waited_lost == []
@@ -38,6 +40,6 @@ def test_the_checker_finds_what_the_handover_of_charts_loses(redis: Redis, tool:
     """The control. Its last: the members keep the hook."""
     name, first = next(iter(redis_charts.WAYS.items()))
     redis_charts.use(redis, first)
-    outcome = drill(redis, DELETE, tool, rounds=3)
-    figure.append(line(f"{DELETE.name} three times, {name}", outcome.plain, outcome.lost))
-    assert outcome.lost
+    outcomes = [drill(redis, DELETE, tool) for _ in range(3)]
+    figure += [line(f"{DELETE.name}, {name}", each.plain, each.lost) for each in outcomes]
+    assert any(each.lost for each in outcomes)

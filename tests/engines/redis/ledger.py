@@ -132,12 +132,8 @@ class Ledger:
     @property
     def gap(self) -> float:
         """Longest time, in seconds, without an acknowledgement."""
-        return self.gap_between(0, float("inf"))
-
-    def gap_between(self, start: float, end: float) -> float:
-        """The longest that ended between these times."""
         times = sorted(self.acknowledged.values())
-        return max((after - before for before, after in pairwise(times) if start <= after <= end), default=0.0)
+        return max((after - before for before, after in pairwise(times)), default=0.0)
 
     def lost(self) -> list[str]:
         """What was acknowledged, and is not there."""
