@@ -29,6 +29,7 @@ from .engines.postgres import Restore as Restore
 from .engines.postgres import Retention as Retention
 from .engines.postgres import Role as Role
 from .engines.postgres import StandbyOf as StandbyOf
+from .engines.postgres import Volume as Volume
 from .engines.postgres import postgres_secret as postgres_secret
 from .engines.redis import Cache as Cache
 from .engines.redis import HaRedis as HaRedis

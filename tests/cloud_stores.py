@@ -130,20 +130,10 @@ def azure() -> Iterator[CloudStore]:
 
 
 @contextmanager
-def answering(status: int) -> Iterator[str]:
-    """The address of a server that answers everything with this status."""
-
-    def answer(request: BaseHTTPRequestHandler) -> None:
-        request.send_response(status)
-        request.send_header("Content-Length", "0")
-        request.end_headers()
-
-    methods = {f"do_{method}": answer for method in ("GET", "HEAD", "PUT", "POST")}
-    server = ThreadingHTTPServer(("127.0.0.1", 0), type("Answering", (BaseHTTPRequestHandler,), {**methods, "log_message": lambda *_: None}))
-    Thread(target=server.serve_forever, daemon=True).start()
-    yield f"http://127.0.0.1:{server.server_port}"
-    server.shutdown()
-    server.server_close()
+def volume() -> Iterator[CloudStore]:
+    """A folder, as the option ``Volume`` mounts it."""
+    with tempfile.TemporaryDirectory(prefix="sos-volume-") as folder:
+        yield CloudStore(place={"provider": "volume"}, keys={}, environment={"SOS_CREDENTIALS_DIR": folder, "SOS_SOURCE_DIR": folder})
 
 
 def _make(statements: str, environment: Mapping[str, str]) -> None:

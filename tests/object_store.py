@@ -7,10 +7,12 @@ import os
 import signal
 import subprocess
 import tempfile
+import threading
 import urllib.error
 import urllib.request
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +28,8 @@ BUCKET = "backups"
 KEY, SECRET = "made-up-key", "made-up-secret"
 KEYS = {"s3-access-key-id": KEY, "s3-secret-access-key": SECRET, "s3-bucket": BUCKET, "s3-region": "us-east-1"}
 """The Secret."""
+NEXT_KEY = "made-up-next-key"
+"""A second key of the same user, as during a rotation."""
 LIMITED_KEY = "made-up-limited-key"
 """Of a user who may do nothing but what :meth:`ObjectStore.allow` says."""
 ENVIRONMENT = {
@@ -59,7 +63,8 @@ class ObjectStore:
     def start(self) -> None:
         """Start it, and wait until it answers."""
         config = self.folder / "s3.json"
-        identity = {"name": "backup", "credentials": [{"accessKey": KEY, "secretKey": SECRET}], "actions": ["Admin", "Read", "Write", "List", "Tagging"]}
+        keys = [{"accessKey": key, "secretKey": SECRET} for key in (KEY, NEXT_KEY)]
+        identity = {"name": "backup", "credentials": keys, "actions": ["Admin", "Read", "Write", "List", "Tagging"]}
         limited = {"name": "limited", "credentials": [{"accessKey": LIMITED_KEY, "secretKey": SECRET}], "actions": []}
         config.write_text(json.dumps({"identities": [identity, limited]}))
         ports = {name: free_port() for name in ("master.port", "volume.port", "filer.port", "master.port.grpc", "volume.port.grpc", "filer.port.grpc")}
@@ -87,20 +92,54 @@ class ObjectStore:
             process.wait()
         self.processes.clear()
 
+    def misbehaving(self, how: str) -> AbstractContextManager[None]:
+        """For a while it is ``there``, ``refusing`` connections, ``hanging`` without an answer, ``slow``, or answers ``403`` or ``503`` to everything."""
+        ways: dict[str, Callable[[], AbstractContextManager[None]]] = {
+            "there": nullcontext,
+            "refusing": self._refusing,
+            "hanging": self._hanging,
+            "slow": self._slow,
+        }
+        return self._answering(int(how)) if how.isdigit() else ways[how]()
+
     @contextmanager
-    def misbehaving(self, how: str) -> Iterator[None]:
-        """For a while it is ``there``, ``refusing`` connections, or ``hanging``: it takes them and never answers."""
-        if how == "refusing":
-            self.stop()
-        elif how == "hanging":
-            self.processes[-1].send_signal(signal.SIGSTOP)
+    def _refusing(self) -> Iterator[None]:
+        self.stop()
         try:
             yield
         finally:
-            if how == "refusing":
-                self.start()
-            elif how == "hanging":
-                self.processes[-1].send_signal(signal.SIGCONT)
+            self.start()
+
+    @contextmanager
+    def _hanging(self) -> Iterator[None]:
+        self.processes[-1].send_signal(signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            self.processes[-1].send_signal(signal.SIGCONT)
+
+    @contextmanager
+    def _slow(self) -> Iterator[None]:
+        """It works for a moment every two seconds."""
+        over = threading.Event()
+
+        def stutter() -> None:
+            while not over.wait(0.05):
+                with self._hanging():
+                    over.wait(2)
+
+        thread = threading.Thread(target=stutter)
+        thread.start()
+        try:
+            yield
+        finally:
+            over.set()
+            thread.join()
+
+    @contextmanager
+    def _answering(self, status: int) -> Iterator[None]:
+        with self._refusing(), answering(status, self.address, self.port):
+            yield
 
     def _answers(self) -> bool:
         assert self.processes[-1].poll() is None, (self.folder / "log").read_text()[-2000:]
@@ -144,6 +183,27 @@ class ObjectStore:
         done = subprocess.run([PROGRAMS / program, *options, *arguments], capture_output=True, text=True, env={**os.environ, **ENVIRONMENT}, timeout=200)
         assert not done.returncode, done.stderr
         return done.stdout
+
+
+@contextmanager
+def answering(status: int, address: str = "127.0.0.1", port: int = 0) -> Iterator[str]:
+    """The address of a server that answers everything with this status."""
+
+    class Refusal(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            self.rfile.read(int(self.headers.get("Content-Length", 0)))
+            self.send_response_only(status)
+            self.send_header("Content-Length", "0")
+            self.end_headers()
+
+        do_HEAD = do_PUT = do_POST = do_DELETE = do_GET  # noqa: N815 (names of the standard library)
+
+    with ThreadingHTTPServer((address, port), Refusal) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"http://{address}:{server.server_port}"
+        finally:
+            server.shutdown()
 
 
 def needs_barman() -> None:

@@ -104,6 +104,7 @@ SAMPLES: dict[str, dict[str, Any]] = {
     "Rule": {"id": "mine", "keys": ["LOG_LEVEL"], "holds": lambda _: True, "demand": "d", "reason": "r", "fix": "f", "source": "s"},
     "S3": {"credentials": HANDLE, "bucket": "backups"},
     "Gcs": {"credentials": HANDLE, "bucket": "backups"},
+    "Volume": {"claim": "backups"},
     "AzureBlob": {"credentials": HANDLE, "account": "account", "container": "backups"},
     "SealedSecrets": {"path": Path("sealed.yaml")},
     "SecretAccess": {"readers": {"api": [HANDLE]}},
@@ -146,7 +147,7 @@ USES: dict[str, Callable[[Any], dict[str, Any]]] = {
     "Restore": lambda value: {"restore": value},
     "Retention": lambda value: {"backup": Backup(store=BUCKET, retention=value)},
     "Role": lambda value: {"roles": [value]},
-    **dict.fromkeys(("AzureBlob", "Gcs", "S3"), lambda value: {"backup": Backup(store=value)}),
+    **dict.fromkeys(("AzureBlob", "Gcs", "S3", "Volume"), lambda value: {"backup": Backup(store=value)}),
     "ServiceOptions": lambda value: {"service": value},
     "StandbyOf": lambda value: {"standby_of": value},
 }

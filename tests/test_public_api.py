@@ -83,6 +83,7 @@ PINNED = [
     "TemplateSecrets",
     "ValkeyImage",
     "Vault",
+    "Volume",
     "postgres_secret",
     "redis_secret",
     "reload_on",

@@ -16,6 +16,7 @@ import signal
 import subprocess
 import sys
 from contextlib import contextmanager, nullcontext
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -23,7 +24,7 @@ ROOT = Path(__file__).resolve().parent.parent
 RESULTS = ROOT / "build" / "chaos"
 sys.path.insert(0, str(ROOT))
 
-from sos_constructs import FastFailover  # noqa: E402  # first: it chooses the Node that jsii runs on
+from sos_constructs import Backup, FastFailover  # noqa: E402  # first: it chooses the Node that jsii runs on
 
 import attrs  # noqa: E402
 
@@ -68,8 +69,8 @@ def _play(arguments: argparse.Namespace, variant: str, tool: Breakable, store: O
     manifests = chart.reference(**VARIANTS[variant])
     code = hashlib.sha256(kube.documents(manifests).encode()).hexdigest()[:12]
     if store:  # after that: its port is another one in each run
-        backup = archive.backup(store)
-        manifests = [login(backup.store.credentials, chart.NAMESPACE), *chart.reference(**VARIANTS[variant], backup=backup)]
+        bucket = archive.bucket(store)
+        manifests = [login(bucket.credentials, chart.NAMESPACE), *chart.reference(**VARIANTS[variant], backup=Backup(store=bucket, rpo=timedelta(seconds=5)))]
     file = arguments.results / f"{variant}.jsonl"
     possible = {"control": faults.LOSING, "fast": (*faults.ALL, *faults.FAST)}.get(variant, faults.ALL)
     kinds = tuple(fault for fault in possible if re.search(arguments.only, fault.name))

@@ -35,7 +35,8 @@ def list_command(name: Name = "postgres", namespace: Namespace = "sos-app", cont
     answer = _ask(name, namespace, context, "list")
     backups = [_backup(each) for each in answer["backups"]]
     good = [each for each in backups if each["state"] == "good"]
-    span: Span | None = {"since": good[0]["ended"], "to": answer["latest"]} if good else None
+    whole = [each for each in good if not each["gap"]]
+    span: Span | None = {"since": whole[0]["ended"], "to": answer["latest"]} if whole else None
     if output is Format.JSON:
         write_json(Backups(archive=answer["archive"], backups=backups, restorable=span))
         return
@@ -45,7 +46,7 @@ def list_command(name: Name = "postgres", namespace: Namespace = "sos-app", cont
     ]
     write_table(("BACKUP", "BEGAN", "TOOK", "DATABASE", "STATE"), rows)
     if span is None:
-        typer.echo("Nothing can be restored yet.")
+        typer.echo("The newest changes cannot be restored until there is a new backup." if good else "Nothing can be restored yet.")
     elif span["to"] is None or datetime.fromisoformat(span["to"]) < datetime.fromisoformat(span["since"]):
         typer.echo(f"Restorable: from {span['since']} on, within a minute.")
     else:
@@ -91,6 +92,8 @@ def restore_plan(
     found = _ask(name, namespace, context, "plan", *(["time", moment.isoformat()] if moment else []))
     backup = found["backup"]
     typer.echo(f"Begins with backup {backup['id']} ({_size(backup['size'])}), then replays up to {found['segments']} segments of the log.")
+    if found.get("gap"):
+        typer.echo(f"Segment {found['gap']} is missing: no moment after it can be reached with this backup.")
     target = f", to_time=datetime.fromisoformat({moment.isoformat()!r})" if moment else ""
     typer.echo(f"\nHaPostgres(…, restore=Restore(store=…, of={f'{namespace}/{name}'!r}{target}))")
 
@@ -187,8 +190,9 @@ def _backup(answer: dict[str, Any]) -> Backup:
     """What the container says of a backup, in our words."""
     return {
         "id": answer["id"],
-        "state": "good" if answer["good"] else "waiting" if answer["done"] else "failed",
+        "state": "good" if answer["good"] else "failed" if answer["error"] else "waiting",
         "error": answer["error"],
+        "gap": answer.get("gap", ""),  # pods of an earlier version do not say it
         "began": _moment(answer["begin"]),
         "ended": _moment(answer["end"]),
         "size": answer["size"],
@@ -204,6 +208,8 @@ def _told(change: Change) -> str:
 
 
 def _judgement(backup: Backup) -> str:
+    if backup["state"] == "good" and backup["gap"]:
+        return f"good, up to the missing segment {backup['gap']}"
     return {"good": "good", "waiting": "waits for its last segment", "failed": f"failed: {backup['error']}"}[backup["state"]]
 
 

@@ -12,12 +12,14 @@ class Backup(TypedDict):
 
     :param state: ``good``: it can be restored. ``waiting``: for the last segment of its log.
     :param error: why it failed; else empty.
+    :param gap: the first segment of the log that is missing after it; else empty.
     :param size: of the database, in bytes.
     """
 
     id: str
     state: Literal["good", "waiting", "failed"]
     error: str
+    gap: str
     began: Moment
     ended: Moment
     size: int
@@ -37,7 +39,7 @@ class Backups(TypedDict):
     """The backups, the oldest first.
 
     :param archive: where they are.
-    :param restorable: null where nothing can be restored yet.
+    :param restorable: the time since the last gap in the log; null where no good backup has followed.
     """
 
     archive: str

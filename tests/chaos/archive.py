@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import timedelta
 from random import Random
 
-from sos_constructs import S3, Backup, SosSecrets
+from sos_constructs import S3, SosSecrets
 
 import cdk8s
 
@@ -16,15 +15,15 @@ from tests.cluster.archived import ask, good_backups
 from tests.cluster.installation import Installation
 from tests.object_store import ObjectStore
 
-WAYS = ("there", "refusing", "hanging")
+WAYS = ("there", "refusing", "hanging", "slow", "403", "503")
 PATIENCE = 300.0
 """Seconds after which the archive will never be whole."""
 
 
-def backup(store: ObjectStore) -> Backup:
+def bucket(store: ObjectStore) -> S3:
     """For HaPostgres."""
     secrets = SosSecrets(cdk8s.Chart(cdk8s.Testing.app(), "keys"), "secrets")
-    return Backup(store=S3(credentials=secrets.object_storage, endpoint=store.endpoint), rpo=timedelta(seconds=5))
+    return S3(credentials=secrets.object_storage, endpoint=store.endpoint)
 
 
 @contextmanager

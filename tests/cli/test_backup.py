@@ -57,6 +57,15 @@ def test_the_list(sosctl: Sosctl, asked: list[tuple[str, ...]]) -> None:
     assert asked == [("shop", "statefulset/orders", "archive", "python3", "-m", "agent", "list")]
 
 
+def test_no_moment_before_a_gap_is_promised(sosctl: Sosctl) -> None:
+    early, late = GOOD | {"gap": "000000010000000000000007"}, GOOD | {"id": "20260502T010002", "end": BEGIN + 86400}
+    shown = sosctl({"archive": "s3://a/b", "backups": [early, late], "latest": "2026-05-03T09:00:00+00:00"}, "list").stdout
+    assert "good, up to the missing segment 000000010000000000000007" in shown
+    assert "Restorable: from 2026-05-02T01:00:02+00:00" in shown
+    assert "The newest changes cannot be restored" in sosctl({"archive": "s3://a/b", "backups": [early], "latest": None}, "list").stdout
+    assert "Segment 000000010000000000000007 is missing" in sosctl({"backup": GOOD, "segments": 12, "gap": early["gap"]}, "restore-plan").stdout
+
+
 def test_without_a_backup_it_says_so(sosctl: Sosctl) -> None:
     assert "Nothing can be restored yet." in sosctl({"archive": "s3://a/b", "backups": [], "latest": None}, "list").stdout
 

@@ -1,4 +1,4 @@
-"""Backups in Google Cloud Storage and Azure Blob Storage: the real PostgreSQL and Barman Cloud, and emulators of the stores."""
+"""Backups in Google Cloud Storage, Azure Blob Storage and a volume: the real PostgreSQL and Barman Cloud, and emulators of the clouds."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.cloud_stores import ACCOUNT, CloudStore, answering, azure, google, needs_libraries
-from tests.object_store import PROGRAMS
+from tests.cloud_stores import ACCOUNT, CloudStore, azure, google, needs_libraries, volume
+from tests.object_store import PROGRAMS, answering
 from tests.ports import free_port
 from tests.postgres_live.archives import ALONE, CODE, NEVER, Archive, archives, has_backups, reaches_now, restored, saving, wait
 from tests.postgres_live.conftest import Postgres, PostgresFactory
 
-pytestmark = pytest.mark.deep
+CLOUDS = [pytest.param(each, marks=pytest.mark.deep, id=each.__name__) for each in (google, azure)]
 
 
-@pytest.fixture(scope="module", params=[google, azure], ids=lambda each: each.__name__)
+@pytest.fixture(scope="module", params=[*CLOUDS, volume])
 def store(request: pytest.FixtureRequest) -> Iterator[CloudStore]:
     needs_libraries()
     with request.param() as running:
@@ -90,6 +90,7 @@ for address in sys.argv[3:]:
 """
 
 
+@pytest.mark.parametrize("store", CLOUDS, indirect=True)
 def test_a_store_that_is_away_is_no_empty_store(store: CloudStore, tmp_path: Path) -> None:
     """A recovery waits for it. It would take a missing segment for the end of the log."""
     for key, value in store.keys.items():

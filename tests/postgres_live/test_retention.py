@@ -22,15 +22,22 @@ def store() -> Iterator[ObjectStore]:
     yield from running_store()
 
 
-def test_every_promised_moment_stays_and_nothing_else(store: ObjectStore, tmp_path: Path) -> None:
-    """Three days are promised. The backup at their beginning cannot be restored, so the one before it stays."""
-    story = "dfkDDNDDD"
+@pytest.mark.parametrize(
+    ("story", "ahead", "left"),
+    [
+        pytest.param("dfkDDNDDD", 0, [4, 5, 6, 7, 8], id="the backup at the beginning cannot be restored, so the one before it stays"),
+        pytest.param("dddddd", 365, [2, 3, 4, 5], id="the clock is far ahead"),
+        pytest.param("ydd", 0, [0, 1, 2], id="the clock was far ahead at the first backup"),
+    ],
+)
+def test_every_promised_moment_stays_and_nothing_else(store: ObjectStore, tmp_path: Path, story: str, ahead: int, left: list[int]) -> None:
+    """Three days are promised."""
     with ZipFile(CODE) as code:
         code.extractall(tmp_path / "code")
     for key, value in store.keys.items():
         (tmp_path / key).write_text(value)
     program, place = Path(__file__).with_name("old_backups.py"), json.dumps({**store.place, "folder": "tests/old"})
     env = {**os.environ, "PATH": f"{PROGRAMS}:{os.environ['PATH']}", "PYTHONPATH": str(tmp_path / "code")}
-    done = subprocess.run([PROGRAMS / "python", program, tmp_path, place, str(DAYS), story], env=env, capture_output=True, text=True, timeout=200)
+    done = subprocess.run([PROGRAMS / "python", program, tmp_path, place, str(DAYS), story, str(ahead)], env=env, capture_output=True, text=True, timeout=200)
     assert not done.returncode, done.stderr
-    assert json.loads(done.stdout) == [[4, 5, 6, 7, 8], [4, 5, 6, 7, 8]]
+    assert json.loads(done.stdout) == [left, left]

@@ -8,6 +8,7 @@ from .backup import Promotion as Promotion
 from .backup import Restore as Restore
 from .backup import Retention as Retention
 from .backup import StandbyOf as StandbyOf
+from .backup import Volume as Volume
 from .construct import HaPostgres as HaPostgres
 from .contents import manifests as manifests
 from .databases import DATABASES as DATABASES

@@ -36,6 +36,7 @@ from sos_constructs import (
     SecretHandle,
     ServiceOptions,
     StandbyOf,
+    Volume,
 )
 from sos_constructs.engines.postgres import manifests
 from sos_constructs.kube.tls import CertificateSecret, CertManager
@@ -138,6 +139,7 @@ buckets = st.builds(
 )
 stores = (
     buckets
+    | st.builds(Volume, claim=words, folder=folders)
     | st.builds(Gcs, credentials=STORE_KEYS, bucket=st.none() | words, folder=folders)
     | st.builds(
         AzureBlob, credentials=STORE_KEYS, account=words, container=words, folder=folders, endpoint=st.sampled_from([None, "http://azurite:10000/a", "a"])

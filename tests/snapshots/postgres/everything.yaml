@@ -162,7 +162,7 @@ data:
         ],
         "method": "restore",
         "restore": {
-          "command": "python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket restore",
+          "command": "python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket restore time 2026-05-01T12:30:00+00:00",
           "no_params": true,
           "recovery_conf": {
             "recovery_target_action": "promote",
@@ -738,7 +738,7 @@ spec:
       annotations:
         sidecar.istio.io/inject: "false"
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+        sos-constructs/agent-digest: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
         sos-constructs/restart-checksum: 8e9c3563eca3126bde4a0b69dd9a1d6e425dcb62928656f3203d9f2d3d49c524
       labels:
         team: sos
@@ -955,7 +955,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1065,7 +1065,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:31a5168ab4978e3510ad8be39a4210d01635ce6ae56f3899948fecd36127e61b
+              value: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1194,7 +1194,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1276,7 +1276,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: orders-agent-7e95050e08
+            name: orders-agent-03c12a39d3
           name: agent-archive
         - configMap:
             defaultMode: 292
@@ -1295,7 +1295,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: orders-archive-31a5168ab4
+            name: orders-archive-dadaa6c0f1
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi
@@ -1457,7 +1457,7 @@ spec:
         metadata:
           annotations:
             sidecar.istio.io/inject: "false"
-            sos-constructs/agent-digest: sha256:31a5168ab4978e3510ad8be39a4210d01635ce6ae56f3899948fecd36127e61b
+            sos-constructs/agent-digest: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
           labels:
             team: sos
             example.org/cost-centre: "112"
@@ -1511,7 +1511,7 @@ spec:
                 - python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket
               env:
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:31a5168ab4978e3510ad8be39a4210d01635ce6ae56f3899948fecd36127e61b
+                  value: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1602,7 +1602,7 @@ spec:
                       apiVersion: v1
                       fieldPath: metadata.name
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:31a5168ab4978e3510ad8be39a4210d01635ce6ae56f3899948fecd36127e61b
+                  value: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1667,7 +1667,7 @@ spec:
               name: archive
             - configMap:
                 defaultMode: 292
-                name: orders-archive-31a5168ab4
+                name: orders-archive-dadaa6c0f1
               name: archive-code
             - emptyDir:
                 sizeLimit: 2Gi

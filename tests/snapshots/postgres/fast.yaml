@@ -580,7 +580,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:74e324608de15a27c07f75cf32a41ffe41b54efbd6752f1ed2b580ffffc364b7
+        sos-constructs/agent-digest: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -783,7 +783,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:74e324608de15a27c07f75cf32a41ffe41b54efbd6752f1ed2b580ffffc364b7
+              value: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -907,7 +907,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:74e324608de15a27c07f75cf32a41ffe41b54efbd6752f1ed2b580ffffc364b7
+              value: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -983,7 +983,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-74e324608d
+            name: postgres-agent-83ee7f71fc
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -620,7 +620,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+        sos-constructs/agent-digest: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -829,7 +829,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:31a5168ab4978e3510ad8be39a4210d01635ce6ae56f3899948fecd36127e61b
+              value: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1062,7 +1062,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1135,7 +1135,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-7e95050e08
+            name: postgres-agent-03c12a39d3
           name: agent-archive
         - configMap:
             defaultMode: 292
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-31a5168ab4
+            name: postgres-archive-dadaa6c0f1
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

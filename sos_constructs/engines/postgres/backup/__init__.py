@@ -3,6 +3,6 @@
 from __future__ import annotations
 
 from sos_constructs.engines.postgres.backup.options import BARMAN_CLOUD, Backup, Drill, Promotion, Restore, Retention, StandbyOf
-from sos_constructs.engines.postgres.backup.stores import S3, AzureBlob, Gcs
+from sos_constructs.engines.postgres.backup.stores import S3, AzureBlob, Gcs, Volume
 
-__all__ = ["BARMAN_CLOUD", "S3", "AzureBlob", "Backup", "Drill", "Gcs", "Promotion", "Restore", "Retention", "StandbyOf"]
+__all__ = ["BARMAN_CLOUD", "S3", "AzureBlob", "Backup", "Drill", "Gcs", "Promotion", "Restore", "Retention", "StandbyOf", "Volume"]

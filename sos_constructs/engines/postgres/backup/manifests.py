@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 from zipfile import ZipFile
@@ -13,7 +14,7 @@ from sos_constructs.engines.postgres.agent_code import BACKUP as CODE
 from sos_constructs.engines.postgres.backup import stores
 from sos_constructs.engines.postgres.backup.checks import ARCHIVE_TIMEOUT
 from sos_constructs.engines.postgres.backup.options import RESOURCES, Restore
-from sos_constructs.engines.postgres.backup.stores import Store
+from sos_constructs.engines.postgres.backup.stores import Store, Volume
 from sos_constructs.kube.agent_code import ARCHIVE_DIR, PARENT, unpack
 from sos_constructs.kube.containers import container, http_probe, mount, pod_fields
 
@@ -44,6 +45,11 @@ def _restore(spec: Spec) -> Restore | None:
     return spec.restore if standby is None else Restore(store=standby.store, of=standby.of, image=standby.image)
 
 
+def _target(spec: Spec, restore: Restore) -> tuple[str, str]:
+    """Its kind and value."""
+    return next(iter(restore.targets.items()), ("follow" if spec.follows else "latest", ""))
+
+
 def settings(spec: Spec) -> dict[str, tuple[str, str]]:
     """PostgreSQL's settings, each with its reason."""
     if spec.backup is None:
@@ -65,7 +71,8 @@ def bootstrap(spec: Spec) -> dict[str, Any]:
     if restore.before_xid is not None:
         target["recovery_target_inclusive"] = "off"
     recovery = {"recovery_target_action": "promote", "recovery_target_timeline": "latest", "restore_command": FETCH, **target}
-    return {"method": "restore", "restore": {"command": f"{CLIENT} restore", "no_params": True, "recovery_conf": recovery}}
+    command = f"{CLIENT} restore {shlex.join(_target(spec, restore))}"
+    return {"method": "restore", "restore": {"command": command, "no_params": True, "recovery_conf": recovery}}
 
 
 def declared(spec: Spec) -> dict[str, Any]:
@@ -100,7 +107,7 @@ def mounted(spec: Spec) -> dict[str, str]:
             found["drill"] = {"server": "", "store": found["backup"]["store"], "target": {"backup": "", "kind": "latest", "value": ""}}
     if (restore := _restore(spec)) is not None:
         ours = "/" in restore.of
-        kind, value = next(iter(restore.targets.items()), ("follow" if spec.follows else "latest", ""))
+        kind, value = _target(spec, restore)
         found["restore"] = {
             "server": "" if ours else restore.of,
             "store": stores.place(restore.store, restore.of if ours else ""),
@@ -170,7 +177,7 @@ def _container(spec: Spec, verb: str, store_dir: str, source_dir: str, *mounts: 
             mount("archive-code", ARCHIVE_DIR, read_only=True),
             mount("archive-unpacked", PARENT),
             mount("archive-tmp", "/tmp"),
-            *(mount(name, folder, read_only=True) for name, folder, _ in _stores(spec)),
+            *(mount(name, folder, read_only=not isinstance(store, Volume)) for name, folder, store in _stores(spec)),
             mount("config", n.CONFIG_DIR, read_only=True),
             mount("data", n.VOLUME_DIR),
             *mounts,
@@ -188,7 +195,7 @@ def volumes(spec: Spec) -> list[dict[str, Any]]:
         {"configMap": {"defaultMode": 0o444, "name": CODE.name(f"{spec.name}-archive")}, "name": "archive-code"},
         {"emptyDir": {"sizeLimit": "2Gi"}, "name": "archive-tmp"},  # parts of a backup on their way
         {"emptyDir": {"sizeLimit": "8Mi"}, "name": "archive-unpacked"},
-        *(_keys(store, name) for name, _, store in _stores(spec)),
+        *{name: _volume(store, name) for name, _, store in _stores(spec)}.values(),
     ]
 
 
@@ -209,16 +216,20 @@ def metrics(spec: Spec) -> dict[str, int]:
 
 def egress(spec: Spec) -> list[dict[str, Any]]:
     """To the stores."""
-    return stores.egress([store for _, _, store in _stores(spec)])
+    return stores.egress([store for _, _, store in _stores(spec) if not isinstance(store, Volume)])
 
 
 def _stores(spec: Spec) -> list[tuple[str, str, Store]]:
-    """Of each store that is used: the volume with its credentials, where that is mounted, and the store."""
+    """Of each store that is used: the volume with its credentials or its files, where that is mounted, and the store."""
     options = (("backup-store", STORE_DIR, spec.backup), ("restore-store", SOURCE_DIR, _restore(spec)))
-    return [(name, folder, option.store) for name, folder, option in options if option is not None]
+    used = [(name, folder, option.store) for name, folder, option in options if option is not None]
+    claims: dict[str, str] = {}  # a pod that names one claim in two volumes may never start
+    return [(claims.setdefault(store.claim, name) if isinstance(store, Volume) else name, folder, store) for name, folder, store in used]
 
 
-def _keys(store: Store, name: str) -> dict[str, Any]:
-    """A pod that waits for this Secret would be a member too few: without it there are no backups, and an alert."""
+def _volume(store: Store, name: str) -> dict[str, Any]:
+    if isinstance(store, Volume):
+        return {"name": name, "persistentVolumeClaim": {"claimName": store.claim}}
+    # A pod that waits for this Secret would be a member too few: without it there are no backups, and an alert.
     volume = store.credentials.volume(name)
     return volume | {"secret": volume["secret"] | {"optional": True}}

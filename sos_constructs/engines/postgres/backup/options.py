@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import Literal
 
 from sos_constructs.core.checked import checked_in_use
-from sos_constructs.engines.postgres.backup.stores import S3, AzureBlob, Gcs
+from sos_constructs.engines.postgres.backup.stores import S3, AzureBlob, Gcs, Volume
 from sos_constructs.kube.resources import Resources
 
 import attrs
@@ -66,7 +66,7 @@ class Backup:
         Default: none.
     """
 
-    store: S3 | Gcs | AzureBlob
+    store: S3 | Gcs | AzureBlob | Volume
     schedule: str = "0 1 * * *"
     retention: Retention = attrs.field(factory=Retention)
     rpo: timedelta = timedelta(seconds=30)
@@ -90,10 +90,10 @@ class Restore:
     :param to_name: the state at this restore point (``pg_create_restore_point``).
     :param image: as in ``Backup``, whose image wins where both are given.
     :param begin_with: identifier of the backup to begin with, from ``sosctl backup list``. Default: the last one before the target. Nothing says when a
-        transaction or a name was: there it is the oldest, which takes long.
+        transaction or a name was: there it is the oldest, which takes long. Without a target it also accepts that the restore ends at missing WAL.
     """
 
-    store: S3 | Gcs | AzureBlob
+    store: S3 | Gcs | AzureBlob | Volume
     of: str
     to_time: datetime | None = None
     to_lsn: str | None = None
@@ -141,7 +141,7 @@ class StandbyOf:
     :param image: as in ``Backup``, whose image wins where both are given.
     """
 
-    store: S3 | Gcs | AzureBlob
+    store: S3 | Gcs | AzureBlob | Volume
     of: str
     promote: Promotion | None = None
     image: str = BARMAN_CLOUD

@@ -1,4 +1,4 @@
-"""Where backups lie: the options ``S3``, ``Gcs`` and ``AzureBlob``, and what is known of each kind of store."""
+"""Where backups lie: the options ``S3``, ``Gcs``, ``AzureBlob`` and ``Volume``, and what is known of each kind of store."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import Annotated, Any, Literal
 from urllib.parse import urlsplit
 
+from sos_constructs.core import object_names
 from sos_constructs.core.checked import checked_in_use
 from sos_constructs.core.errors import InvalidOption
 from sos_constructs.core.judging import MAY_BE_EMPTY
@@ -79,7 +80,21 @@ class AzureBlob:
     endpoint: str | None = None
 
 
-Store = S3 | Gcs | AzureBlob
+@checked_in_use
+@attrs.frozen(kw_only=True)
+class Volume:
+    """A PersistentVolumeClaim in place of a bucket, for development. It is lost with the cluster, and no member starts without it.
+
+    :param claim: its name. You make it, in the namespace of the database. Every member mounts it, so on several nodes it needs ``ReadWriteMany``.
+    :param folder: as in ``S3``.
+    """
+
+    claim: str
+    folder: str = "postgres"
+
+
+Bucket = S3 | Gcs | AzureBlob
+Store = Bucket | Volume
 
 
 @attrs.frozen(kw_only=True)
@@ -100,7 +115,7 @@ class _Kind:
 
 AZURE_KEY = "azure-storage-account-key"
 _NAME = "[a-z0-9][a-z0-9.-]*", "small letters, digits, '.' and '-'"
-_KINDS: Mapping[type[Store], _Kind] = {
+_KINDS: Mapping[type[Bucket], _Kind] = {
     S3: _Kind(
         provider="aws-s3",
         place={"bucket": "s3-bucket"},
@@ -126,6 +141,15 @@ _KINDS: Mapping[type[Store], _Kind] = {
 
 def check(option: str, store: Store, namespace: str) -> None:
     """Raise :class:`InvalidOption` for the first value that cannot work for pods of ``namespace``."""
+    if isinstance(store, Volume):
+        object_names.dns_subdomain(f"{option}.claim", store.claim)
+    else:
+        _check_bucket(option, store, namespace)
+    if store.folder and not all(re.fullmatch(r"[A-Za-z0-9._-]+", part) and part.strip(".") for part in store.folder.split("/")):
+        raise InvalidOption(f"{option}.folder", store.folder, "must be names with slashes between them, such as 'backups/postgres'")
+
+
+def _check_bucket(option: str, store: Bucket, namespace: str) -> None:
     kind = _KINDS[type(store)]
     store.credentials.check_namespace(f"{option}.credentials", namespace)
     for field, key in kind.place.items():
@@ -141,8 +165,6 @@ def check(option: str, store: Store, namespace: str) -> None:
         in_path = isinstance(store, AzureBlob)  # an emulator has the account there
         if url.scheme not in ("http", "https") or not url.hostname or (url.path.strip("/") and not in_path) or url.query:
             raise InvalidOption(f"{option}.endpoint", endpoint, "must be the store's address alone, such as 'https://minio.storage:9000'")
-    if store.folder and not re.fullmatch(r"[A-Za-z0-9._-]+(/[A-Za-z0-9._-]+)*", store.folder):
-        raise InvalidOption(f"{option}.folder", store.folder, "must be names with slashes between them, such as 'backups/postgres'")
     if isinstance(store, S3) and store.kms_key is not None and store.encryption != "aws:kms":
         raise InvalidOption(f"{option}.kms_key", store.kms_key, "needs encryption='aws:kms'")
     if isinstance(store, AzureBlob) and store.endpoint is not None and AZURE_KEY not in store.credentials.keys:
@@ -156,10 +178,11 @@ def place(store: Store, of: str) -> dict[str, str]:
     """
     given = attrs.asdict(store, filter=lambda field, _: field.name != "credentials")
     named = {field: value or "" for field, value in given.items()}
-    return named | {"folder": "/".join(part for part in (store.folder, of) if part), "provider": _KINDS[type(store)].provider}
+    provider = "volume" if isinstance(store, Volume) else _KINDS[type(store)].provider
+    return named | {"folder": "/".join(part for part in (store.folder, of) if part), "provider": provider}
 
 
-def egress(stores: list[Store]) -> list[dict[str, Any]]:
+def egress(stores: list[Bucket]) -> list[dict[str, Any]]:
     """The way to the stores, whose addresses no selector can name, and to what gives pods an identity there."""
     ports = sorted({_port(store) for store in stores})
     asked = sorted({each for store in stores if _endpoint(store) is None for each in _KINDS[type(store)].identity})
@@ -169,10 +192,10 @@ def egress(stores: list[Store]) -> list[dict[str, Any]]:
     ]
 
 
-def _endpoint(store: Store) -> str | None:
+def _endpoint(store: Bucket) -> str | None:
     return None if isinstance(store, Gcs) else store.endpoint
 
 
-def _port(store: Store) -> int:
+def _port(store: Bucket) -> int:
     url = urlsplit(_endpoint(store) or "https://cloud")
     return url.port or (80 if url.scheme == "http" else 443)

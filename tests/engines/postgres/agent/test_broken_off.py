@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 from typing import Any, cast
 
-from sos_constructs.engines.postgres.agent.entry.broken_off import forget
+from sos_constructs.engines.postgres.agent.entry.broken_off import forget, renew_target
 from sos_constructs.runtime.kube_api import Kube
 
 import pytest
@@ -115,3 +115,11 @@ def test_a_restore_that_another_member_took_over_is_given_up(tmp_path: Path) -> 
     api = Api("", NEVER, "running custom bootstrap script", leader="")
     assert left_by(tmp_path, [PART], api) == []
     assert api.notes["initialize"] == ""
+
+
+def test_a_corrected_target_reaches_a_patroni_that_never_ran_for_long(tmp_path: Path) -> None:
+    file, places = tmp_path / "patroni.yml", {"data_dir": str(tmp_path / "data"), "custom_conf": str(tmp_path / "postgresql.conf")}
+    file.write_text(json.dumps({"bootstrap": {"restore": {"command": "wrong"}}, "postgresql": places}))
+    (tmp_path / "patroni.json").write_text(json.dumps({"bootstrap": {"restore": {"command": "right"}}}))
+    renew_target(file)
+    assert json.loads(file.read_text()) == {"bootstrap": {"restore": {"command": "right"}}, "postgresql": places}

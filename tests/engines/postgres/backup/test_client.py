@@ -56,6 +56,23 @@ def test_a_nearly_full_volume_gives_the_store_less_and_less_time(monkeypatch: py
     assert found[-1] == 0
 
 
+def test_a_volume_that_fills_meanwhile_ends_the_wait(monkeypatch: pytest.MonkeyPatch, segment: Path) -> None:
+    """The store hangs, and there was room when PostgreSQL asked."""
+    volume(monkeypatch, used=0.5, segments=1000)
+    monkeypatch.chdir(segment.parent.parent)
+    Path("postmaster.pid").write_text("\n" * 7 + "ready   \n")
+    over = threading.Event()
+
+    def hang(_arguments: list[str]) -> None:
+        volume(monkeypatch, used=0.95, segments=1000)
+        over.wait(2 * client.LIMITS["push"])
+
+    with Requests(Path("socket"), {"push": hang}) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        assert client.main(["socket", "push", str(segment)]) == 0
+        over.set()
+
+
 def answers(error: Exception | None) -> Callable[[list[str]], None]:
     def verb(_arguments: list[str]) -> None:
         if error:

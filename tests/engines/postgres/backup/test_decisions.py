@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from sos_constructs.engines.postgres.backup.agent.backups import Plan, chosen, is_due, oldest_needed
+from sos_constructs.engines.postgres.backup.agent.backups import Plan, chosen, is_due, kept
 from sos_constructs.engines.postgres.backup.agent.restoring import Impossible, NotYet, Target, choose
 from sos_constructs.engines.postgres.backup.agent.store import Backup
 
@@ -35,6 +35,11 @@ def test_a_streaming_standby_makes_the_backup() -> None:
     assert chosen({"members": [member("postgres-0"), member("postgres-1", "standby_leader", "in archive recovery")]}) == "", "the source does"
 
 
+def test_the_primary_makes_the_backup_after_a_gap() -> None:
+    assert chosen({"members": [member("postgres-1", "leader", "running"), member("postgres-2")]}, after_gap=True) == "postgres-1"
+    assert chosen({"members": [member("postgres-1", "standby_leader"), member("postgres-2")]}, after_gap=True) == ""
+
+
 def test_a_missed_night_is_made_up() -> None:
     assert is_due(PLAN, [], {}, at(3))
     assert not is_due(PLAN, [backup(3)], {}, at(3, 23))
@@ -50,7 +55,7 @@ def test_a_clock_that_was_wrong_ends_no_backups() -> None:
 
 def test_what_the_promised_time_needs_is_kept() -> None:
     def oldest(*days: int, least: int = 2) -> str:
-        return oldest_needed(Plan("0 1 * * *", 5, least), [backup(day) for day in days], at(20, 2)).id[6:8]
+        return kept(Plan("0 1 * * *", 5, least), [backup(day) for day in days], at(20, 2))[0].id[6:8]
 
     assert oldest(13, 14, 15, 16, 20) == "15", "it ended just before the time begins"
     assert oldest(10, 13, 16, 20) == "13", "the next one comes too late for the first days"

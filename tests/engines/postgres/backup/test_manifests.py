@@ -9,7 +9,7 @@ from typing import Any
 
 from sos_constructs.engines.postgres import manifests
 from sos_constructs.engines.postgres.agent.steps import archive as said_by_agent
-from sos_constructs.engines.postgres.backup import S3, AzureBlob, Backup, Drill, Gcs, Promotion, Restore
+from sos_constructs.engines.postgres.backup import S3, AzureBlob, Backup, Drill, Gcs, Promotion, Restore, Volume
 from sos_constructs.engines.postgres.backup import manifests as backup
 from sos_constructs.engines.postgres.backup.agent.store import place
 from sos_constructs.engines.postgres.spec import Spec
@@ -69,6 +69,19 @@ def test_the_agent_says_where_the_archive_reads() -> None:
 def test_a_single_member_gives_its_last_segments_a_moment() -> None:
     assert backup.settings(ON)["archive_command"][0].endswith("push %p")
     assert backup.settings(spec(instances=1, backup=Backup(store=BUCKET)))["archive_command"][0].endswith("push %p 20")
+
+
+@pytest.mark.parametrize("source", ["backups", "other"])
+def test_a_claim_is_named_once_and_only_the_archive_mounts_it(source: str) -> None:
+    of = spec(backup=Backup(store=Volume(claim="backups")), restore=Restore(store=Volume(claim=source), of="a/b"))
+    claims = {each["name"]: each["persistentVolumeClaim"]["claimName"] for each in pod(of)["volumes"] if "persistentVolumeClaim" in each}
+    assert sorted(claims.values()) == sorted({"backups", source})
+    mounts = [(each["name"], mount) for each in pod(of)["containers"] for mount in each["volumeMounts"] if mount["name"] in claims]
+    assert [(name, mount["mountPath"], claims[mount["name"]], mount.get("readOnly")) for name, mount in mounts] == [
+        ("archive", backup.STORE_DIR, "backups", None),
+        ("archive", backup.SOURCE_DIR, source, None),
+    ]
+    assert backup.egress(of) == []
 
 
 def test_how_a_new_database_is_filled() -> None:

@@ -11,6 +11,7 @@ from sos_constructs.engines.postgres.backup.agent.shipping import Shipping
 from sos_constructs.engines.postgres.backup.agent.store import Backup, Store
 
 FIRST, GIVEN_UP, CURRENT = (wal.name(1, number) for number in (1, 2, 3))
+BACKUP = Backup("20260503T010000", True, 1000, 1010, FIRST, FIRST, "0/1000100", 1, 600, 15)
 
 
 class Archive:
@@ -25,9 +26,6 @@ class Archive:
 
     def beat(self) -> int:
         return 3 * wal.SEGMENT
-
-    def backups(self) -> list[Backup]:
-        return [Backup("20260503T010000", True, 1000, 1010, FIRST, FIRST, "0/1000100", 1, 600, 15)]
 
     def wal_files(self) -> set[str]:
         return set(self.present)
@@ -58,9 +56,9 @@ def test_wal_that_was_given_up_and_arrived_all_the_same_is_not_lost(tmp_path: Pa
     shipping.round(1)
     ready.unlink()
     shipping.round(1)
-    assert shipping.fill_gap() == [GIVEN_UP]
+    assert shipping.fill_gap(BACKUP) == [GIVEN_UP]
     assert not archive.written, "no restore gets past it"
     shipping.push(tmp_path / GIVEN_UP)
-    assert shipping.fill_gap() == []
+    assert shipping.fill_gap(BACKUP) == []
     shipping.round(1)
     assert "latest.json" in archive.written

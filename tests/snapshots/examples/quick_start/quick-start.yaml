@@ -894,7 +894,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+        sos-constructs/agent-digest: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
         sos-constructs/restart-checksum: 5cf1950a2f8b4a9d9104187886f04737a637b50ed0656527d49e645f456b791e
       labels:
         app.kubernetes.io/instance: shop
@@ -1097,7 +1097,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1221,7 +1221,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7e95050e0818a310f1d87c4ee103e4ad94fe2a0efb18a135065d5f902905a2f2
+              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1294,7 +1294,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: shop-agent-7e95050e08
+            name: shop-agent-03c12a39d3
           name: agent-archive
         - configMap:
             defaultMode: 292

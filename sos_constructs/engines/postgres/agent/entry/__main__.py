@@ -17,7 +17,7 @@ from sos_constructs.runtime.events import as_line
 from sos_constructs.runtime.kube_api import in_pod
 from sos_constructs.runtime.output import PAUSE, Lines, Text, drain, say
 
-from .broken_off import forget
+from .broken_off import forget, renew_target
 from .events import continues, from_jsonlog, from_text
 from .patroni_process import HELPER, LIFE, LIMIT, PatroniProcess
 
@@ -96,4 +96,5 @@ def run(command: list[str], pipes: Path = PIPES, helper: tuple[str, ...] = HELPE
 
 if __name__ == "__main__":
     forget(json.loads(Path(sys.argv[-1]).read_text()), in_pod())
+    renew_target(Path(sys.argv[-1]))
     sys.exit(run(sys.argv[1:]))

@@ -7,10 +7,12 @@ as a standby, which does not ask the archive: it would be promoted with a part o
 
 from __future__ import annotations
 
+import json
 import shutil
 from pathlib import Path
 from typing import Any
 
+from sos_constructs.runtime.files import read_json, write_whole
 from sos_constructs.runtime.kube_api import Kube, NotFound
 from sos_constructs.runtime.log import log
 
@@ -66,3 +68,19 @@ def forget(config: dict[str, Any], kube: Kube) -> None:
     if begun:
         kube.annotate(name, metadata["resourceVersion"], {"initialize": None})
     part.unlink(missing_ok=True)
+
+
+def renew_target(file: Path) -> None:
+    """Before Patroni starts without a database: give it the restore that is declared now.
+
+    A failed restore ends Patroni, and the agent rewrites the file only for a Patroni that runs. So a corrected target would not arrive.
+
+    :param file: Patroni's configuration.
+    """
+    config = json.loads(file.read_text())
+    if "restore" not in config["bootstrap"] or Path(config["postgresql"]["data_dir"], CONTROL).exists():
+        return
+    declared = read_json(Path(config["postgresql"]["custom_conf"]).parent, "patroni.json")["bootstrap"].get("restore")
+    if declared and declared != config["bootstrap"]["restore"]:
+        config["bootstrap"]["restore"] = declared
+        write_whole(file, json.dumps(config))

@@ -26,7 +26,7 @@ from .following import PIN
 from .proof import Proof
 from .requests import Requests, Verb
 from .shipping import Shipping
-from .store import CLAIM
+from .store import CLAIM, Store
 from .tables import Names
 
 STANDSTILL = 1800.0
@@ -34,6 +34,8 @@ STANDSTILL = 1800.0
 SHIPPING, MAKING, LOOKING, CHECKING = 1.0, 15.0, 5.0, 300.0
 """Seconds between two rounds: of WAL, of the question whether a backup is due, of looking for a failover, and of the check that nothing is missing.
 The last one also between two looks at the names of all tables."""
+RECHECKING = 30.0
+"""Seconds between two checks while WAL is missing."""
 
 LAST_SEGMENTS = 30.0
 """Seconds that the server's last segments may take, when the pod ends. A server that was killed leaves its file behind, and must not hold the pod."""
@@ -54,7 +56,7 @@ class Process:
         self.missing: list[str] = []
         self.proven: dict[str, Any] = {}
         self.replayed: float | None = None
-        self._next_check = 0.0
+        self._checked: tuple[Store | None, float] = None, 0.0
 
     def run(self, port: int, socket: Path) -> None:
         """Answer requests, and keep the archive as declared."""
@@ -74,7 +76,7 @@ class Process:
         verbs: dict[str, Verb] = {
             "push": lambda arguments: self.shipping.push(Path(arguments[0])),
             "fetch": self.archive.answer_fetch,
-            "restore": lambda _: self.archive.restore(),
+            "restore": self.archive.restore,
         }
         with Requests(socket, verbs) as server:
             server.serve_forever()
@@ -109,20 +111,21 @@ class Process:
         return CHECKING
 
     def check(self) -> None:
-        """See which backups there are; on the primary also whether all WAL after the last one is there. At once after a failover."""
+        """See which backups there are; on the primary also whether all WAL after the last one is there. At once after a failover, and in a new store."""
         if not self.archive.has_primary:
             return
-        self.archive.claimed()
-        if time.monotonic() < self._next_check and not self.shipping.took_over:
+        store, (before, when) = self.archive.claimed(), self._checked
+        pause = RECHECKING if self.missing or self.shipping.gave_up else CHECKING
+        if store is before and time.monotonic() < when + pause and not self.shipping.took_over:
             return
-        self.backups.look()
-        store = self.archive.store()
+        good = self.backups.look()
         self.proven = store.read(PROVEN) or store.read(CLAIM) or {}
-        self._next_check = time.monotonic() + CHECKING
-        self.missing = self.shipping.fill_gap()
-        if self.missing:
+        known, self.missing = self.missing, self.shipping.fill_gap(good[-1] if good else None)
+        if self.missing and self.missing != known:
             log("error", "archive", "WAL is missing; a new backup is made", segments=len(self.missing), first=self.missing[0], last=self.missing[-1])
-            self.backups.ask("WAL after the last one is missing")
+        if self.missing and good:
+            self.backups.report_gap(good[-1])
+        self._checked = store, time.monotonic()
 
     def alive(self, within: float) -> bool:
         """Whether every loop runs."""

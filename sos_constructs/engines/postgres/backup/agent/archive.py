@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.runtime.files import folder_digest, read_json, write_whole
+from sos_constructs.runtime.files import read_json, write_whole
 from sos_constructs.runtime.log import KnownError
 
 from .backups import Plan
@@ -19,7 +19,7 @@ from .fencing import Fence
 from .following import PIN, Follower
 from .leaving import successor
 from .place import Away, StoreError
-from .restoring import FOLLOW, NotYet, Source, Target, begun, find, patiently, restore
+from .restoring import FOLLOW, Impossible, NotYet, Source, Target, begun, find, patiently, restore
 from .store import CLAIM, Store, place
 
 OPTIONS = "backup.json"
@@ -49,11 +49,11 @@ class Archive:
         self._config_dir, self._credentials_dir, self._source_dir = config_dir, credentials_dir, source_dir
         self._shared_dir, self.data_dir = shared_dir, data_dir
         self.database, self._restores = database, restores
-        self._store: tuple[str, Store] | None = None
+        self._store: Store | None = None
         self._source: Source | None = None
         self._followed: Store | None = None
         self._follower = Follower(self.followed)
-        self._claimed = ""
+        self._claimed: Store | None = None
         self.fence = Fence(shared_dir / "fenced")
         self._fetching = ThreadPoolExecutor(1)  # one thread keeps one connection, and a new one costs half a second of CPU for each segment
 
@@ -84,11 +84,10 @@ class Archive:
 
     def store(self) -> Store:
         """This cluster's own archive. A new one where options or credentials have changed."""
-        identity = self.cluster["identity"]
-        state = identity + json.dumps(self.declared["backup"]) + folder_digest(self._credentials_dir)
-        if self._store is None or self._store[0] != state:
-            self._store = state, Store(place(self.declared["backup"]["store"], self._credentials_dir), identity)
-        return self._store[1]
+        where, identity = place(self.declared["backup"]["store"], self._credentials_dir), self.cluster["identity"]
+        if self._store is None or (self._store.place, self._store.server) != (where, identity):
+            self._store = Store(where, identity)
+        return self._store
 
     def claimed(self) -> Store:
         """The same, after it was seen that no other database writes there, and that no other cluster has taken over.
@@ -97,14 +96,14 @@ class Archive:
         """
         store = self.store()
         self.fence.check(store)
-        if self._claimed != f"{store.place.url}/{store.server}":
+        if self._claimed is not store:
             system = self.database.state().system
             claim = store.read(CLAIM)
             if claim is None:
                 store.write(CLAIM, {"system": system, "seconds": time.time()})
             elif claim["system"] != system:
                 raise StoreError(f"{store.place.url}/{store.server} belongs to the database {claim['system']}, and this one is {system}")
-            self._claimed = f"{store.place.url}/{store.server}"
+            self._claimed = store
         return store
 
     def answer_fetch(self, arguments: list[str]) -> None:
@@ -150,14 +149,20 @@ class Archive:
         """Where the restore stops."""
         return Target(**self.declared[self._restores]["target"])
 
-    def restore(self) -> None:
-        """Fill the empty data directory."""
+    def restore(self, expected: Sequence[str] = ()) -> None:
+        """Fill the empty data directory.
+
+        :param expected: kind and value of the target that Patroni will give PostgreSQL. It keeps the one with which it began.
+        :raises Impossible: also when another one is declared now.
+        """
         note = self.data_dir.parent / "agent" / "restore.json"
         with begun(self.data_dir, note.with_suffix(".part")):
             self._source = None
             if self.target.kind == "time":
                 moment = datetime.fromisoformat(self.target.value).timestamp()
                 patiently(NotYet, self.source, moment + SOON if moment < time.time() + SOON else 0)
+            if expected and list(expected) != [self.target.kind, self.target.value]:
+                raise Impossible("the target has changed; the restore begins again with the new one")
             restore(self.source(), self.target, self.data_dir, note)
             if self.target.kind == FOLLOW:
                 (self.data_dir / PIN).write_text(self.source().store.server)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from .place import CONNECT, READ, needed, secret
+from .place import CONNECT, READ, Stat, needed, secret
 
 
 @dataclass(frozen=True)
@@ -66,8 +66,8 @@ class AzureBlob:
         cloud.container_client = ContainerClient(self.endpoint or self._public, self.container, credential=credential, **limits)
         return cloud
 
-    def etag(self, cloud: Any, key: str) -> str | None:
-        return next((str(each.etag) for each in cloud.container_client.list_blobs(name_starts_with=key)), None)
+    def stat(self, cloud: Any, key: str) -> Stat | None:
+        return next((Stat(each.etag, each.last_modified.timestamp()) for each in cloud.container_client.list_blobs(name_starts_with=key)), None)
 
     def is_away(self, error: Exception) -> bool:
         from azure.core.exceptions import HttpResponseError, IncompleteReadError, ServiceRequestError, ServiceResponseError

@@ -13,7 +13,8 @@ from typing import Any
 
 from sos_constructs.runtime.log import KnownError, log, words
 
-from . import cron, wal
+from . import cron
+from .chain import Chain
 from .database import Database
 from .store import Backup, Store
 
@@ -26,9 +27,11 @@ RUNNING = "running.json"
 BEAT, STALE = 20.0, 120.0
 """Seconds between two signs of life of a running backup, and after which it counts as dead."""
 AGAIN = 600.0
-"""Seconds after a failed backup until the next attempt."""
+"""Seconds after a failed backup until the next attempt. A new request, another store and other keys end the pause."""
 LONGEST_WAIT = 900.0
 """Seconds that a backup waits for its last segment."""
+OVERTAKEN = 30.0
+"""Seconds that it waits for a segment after a later one has arrived."""
 
 
 class Failed(KnownError):
@@ -44,17 +47,19 @@ class Plan:
     least: int
 
 
-def chosen(cluster: Mapping[str, Any]) -> str:
+def chosen(cluster: Mapping[str, Any], *, after_gap: bool = False) -> str:
     """The member that makes the next backup: a streaming standby, so that the primary has no work with it; else the leader.
 
     Empty where there is no primary, as in a standby cluster.
 
     :param cluster: Patroni's members with ``name``, ``role`` and ``state``.
+    :param after_gap: the archive is new, or lacks WAL. Then it is the leader: a standby's backup begins at the primary's last checkpoint, whose WAL
+        may not be there.
     """
     members = cluster.get("members", [])
     standbys = [each["name"] for each in members if each.get("role") in ("replica", "sync_standby", "quorum_standby") and each.get("state") == "streaming"]
     leaders = [each["name"] for each in members if each.get("role") == "leader"]
-    return max(standbys, default=max(leaders)) if leaders else ""  # a standby cluster has none: its leader is a standby_leader
+    return max(leaders if after_gap else standbys or leaders) if leaders else ""  # a standby cluster has none: its leader is a standby_leader
 
 
 def is_due(plan: Plan, good: list[Backup], asked: Mapping[str, Any], now: float) -> str:
@@ -72,10 +77,20 @@ def is_due(plan: Plan, good: list[Backup], asked: Mapping[str, Any], now: float)
     return "the schedule says so" if cron.last_due(plan.schedule, moment).timestamp() > good[-1].begin else ""
 
 
-def oldest_needed(plan: Plan, good: list[Backup], now: float) -> Backup:
-    """The backup with which a recovery to the first promised moment begins, or an older one where there would be too few."""
+def kept(plan: Plan, good: list[Backup], now: float) -> list[Backup]:
+    """The backups from the one with which a recovery to the first promised moment begins; more where these would be too few."""
     before = sum(1 for _ in takewhile(lambda each: each.end < now - plan.days * 86400, good))
-    return good[max(0, min(before - 1, len(good) - plan.least))]
+    return good[max(0, min(before - 1, len(good) - plan.least)) :]
+
+
+def expire(store: Store, plan: Plan, now: float) -> None:
+    """After a backup: delete what the promised time does not need. The store's clock must agree: one that is far ahead would delete nearly all."""
+    if good := Chain.read(store).good(store.backups()):
+        store.expire(kept(plan, good, min(now, store.stat(RUNNING).written)))
+
+
+def _has_gap(last: Backup, asked: Mapping[str, Any]) -> bool:
+    return asked.get("gap_after") == last.id
 
 
 class Backups:
@@ -89,59 +104,61 @@ class Backups:
         self._store, self._database, self._socket_dir, self._member, self._alive = store, database, socket_dir, member, alive
         self._not_before = 0.0
         self._failure = ""
+        self._tried: object = None
         self._switched = ""
         self.good: list[Backup] = []
-        self.seconds = 0.0
 
-    def look(self) -> None:
-        """Read which backups there are."""
+    def look(self) -> list[Backup]:
+        """Read which good backups there are."""
         store = self._store()
-        known = {each.id for each in self.good}
-        self.good = [each for each in store.backups() if each.done and (each.id in known or store.has(each.end_wal))]
+        self.good = Chain.read(store).good(store.backups())
+        return self.good
 
-    def ask(self, why: str) -> None:
-        """Ask for a backup, unless somebody has already."""
-        if self.good and (self._store().read(ASKED) or {}).get("seconds", 0.0) <= self.good[-1].begin:
-            self._store().write(ASKED, {"seconds": time.time(), "why": why})
+    def report_gap(self, last: Backup) -> None:
+        """Ask for a backup because WAL is missing after this one, unless that was done already."""
+        if not _has_gap(last, self._store().read(ASKED) or {}):
+            self._store().write(ASKED, {"gap_after": last.id, "seconds": time.time(), "why": "WAL after the last one is missing"})
 
     def round(self, plan: Plan, cluster: Mapping[str, Any]) -> None:
         """Make a backup, if one is due and it is this member's turn.
 
         :raises Failed: also while the next attempt waits, so that the failure stays visible.
         """
-        if chosen(cluster) != self._member:
+        if self._member not in (chosen(cluster), chosen(cluster, after_gap=True)):
             return
-        if time.monotonic() < self._not_before:
+        store = self._store()
+        asked = store.read(ASKED) or {}
+
+        def reason(good: list[Backup]) -> str:
+            mine = chosen(cluster, after_gap=not good or _has_gap(good[-1], asked)) == self._member
+            return is_due(plan, good, asked, time.time()) if mine else ""
+
+        if self.good and not reason(self.good):
+            return
+        if time.monotonic() < self._not_before and self._tried == (store, asked):
             raise Failed(self._failure)
-        asked = self._store().read(ASKED) or {}
-        if not is_due(plan, self.good, asked, time.time()):
-            return
-        self.look()
-        why = is_due(plan, self.good, asked, time.time())
+        why = reason(self.look())
         if not why or not self._mine():
             return
         log("info", "backup", "begins", reason=why)
         try:
             self.make(plan)
         except Exception as error:
-            self._failure, self._not_before = words(error), time.monotonic() + AGAIN
+            self._failure, self._not_before, self._tried = words(error), time.monotonic() + AGAIN, (store, asked)
             raise
 
     def make(self, plan: Plan) -> None:
         """Make a backup, wait for the WAL that it needs, and delete what is no longer needed."""
-        store, began = self._store(), time.monotonic()
+        store, began = self._store, time.monotonic()  # keys may be rotated meanwhile
         try:
             with _Signs(store, self._member, self._alive):
-                store.backup(self._socket_dir, "postgres")
-            newest = store.backups()[-1]
-            self._wait(store, newest)
+                store().backup(self._socket_dir, "postgres")
+            newest = store().backups()[-1]
+            self._wait(newest)
         finally:
-            store.write(RUNNING, {})
-        self.seconds = time.monotonic() - began
-        self.look()
-        log("info", "backup", "is good", backup=newest.id, bytes=newest.size, seconds=round(self.seconds, 1))
-        if self.good:
-            store.expire(oldest_needed(plan, self.good, time.time()))
+            store().write(RUNNING, {})
+        log("info", "backup", "is good", backup=newest.id, bytes=newest.size, seconds=round(time.monotonic() - began, 1))
+        expire(store(), plan, time.time())
         self.look()
 
     def finish_segment(self) -> None:
@@ -151,22 +168,19 @@ class Backups:
             self._database.next_segment()
             self._switched = wanted
 
-    def _wait(self, store: Store, backup: Backup) -> None:
-        """A backup whose last segment is missing cannot be restored."""
-        until = time.monotonic() + LONGEST_WAIT
-        while not store.has(backup.end_wal) and not self._on_next_timeline(store, backup):
-            if time.monotonic() > until:
-                raise Failed(f"backup {backup.id} needs {backup.end_wal}, which is not in the store")
+    def _wait(self, backup: Backup) -> None:
+        """Until all WAL is there that was written during the backup. Without it the backup cannot be restored."""
+        until, fault, since = time.monotonic() + LONGEST_WAIT, "", 0.0
+        while not (chain := Chain.read(self._store())).good([backup]):
+            if (found := chain.fault(backup)) != fault:
+                fault, since = found, time.monotonic()
+            if time.monotonic() > until or (fault and time.monotonic() > since + OVERTAKEN):
+                raise Failed(f"backup {backup.id}: {fault or f'{backup.end_wal} is not in the store'}")
             self._alive()
-            store.write(RUNNING, {"member": self._member, "beat": time.time(), "waits_for": backup.end_wal})
+            self._store().write(RUNNING, {"member": self._member, "beat": time.time(), "waits_for": backup.end_wal})
             if self._database.state().primary:
                 self.finish_segment()
             time.sleep(2)
-
-    def _on_next_timeline(self, store: Store, backup: Backup) -> bool:
-        """After a failover the segment may exist on the new timeline only."""
-        found = wal.parse(backup.end_wal)
-        return found is not None and any(store.has(wal.name(timeline, found[1])) for timeline in store.histories() if timeline > found[0])
 
     def _mine(self) -> bool:
         """Announce a backup. Two members that do so at once see each other's name a moment later, and only the last one goes on."""
@@ -182,7 +196,7 @@ class Backups:
 class _Signs:
     """Renews the announcement while a backup runs."""
 
-    def __init__(self, store: Store, member: str, alive: Callable[[], None]) -> None:
+    def __init__(self, store: Callable[[], Store], member: str, alive: Callable[[], None]) -> None:
         self._store, self._member, self._alive = store, member, alive
         self._end = threading.Event()
 
@@ -196,4 +210,4 @@ class _Signs:
         while not self._end.wait(BEAT):
             self._alive()
             with suppress(KnownError):  # the backup itself fails when the store is away
-                self._store.write(RUNNING, {"member": self._member, "beat": time.time()})
+                self._store().write(RUNNING, {"member": self._member, "beat": time.time()})

@@ -22,7 +22,7 @@ ABORT = 255
 ENDING = 143
 """As if ended by SIGTERM. PostgreSQL's archiver then ends, and does not try three times more while the server waits for it."""
 STEP = 0.1
-LIMITS = {"push": 90, "fetch": 1200, "restore": 7 * 86400}
+LIMITS = {"push": 90, "fetch": 1200, "restore": 7 * 86400, "outcome": 90}
 """Seconds for one request. A push that takes longer is repeated by PostgreSQL. A fetch is repeated by the container, while the store is away."""
 FULL, WAITING = 0.8, 0.05
 """Parts of the volume: how much is in use, and how much of that waits for the store, when WAL is given up. A full volume ends the database."""
@@ -59,20 +59,22 @@ def push(address: str, path: str, last: float) -> int:
     The container ``archive`` sees that it is missing, and has a new backup made as soon as the store is back.
     """
     began = time.monotonic()
-    left = patience_left(path)
     # A single member has no successor: its last segments are sent while it stops, for at most this time.
-    code = ask(address, "push", [path], lambda: time.monotonic() > began + last and is_ending(path), left)
-    if code not in (0, ENDING) and left < LIMITS["push"]:
+    code = ask(address, "push", [path], lambda: time.monotonic() > began + last and is_ending(path), lambda: patience_left(path))
+    if code not in (0, ENDING) and patience_left(path) < LIMITS["push"]:
         print(f"the volume is nearly full: {os.path.basename(path)} is given up, and missing in the archive", file=sys.stderr)
         return 0
     return code
 
 
-def ask(address: str, verb: str, arguments: list[str], gives_up: Callable[[], bool], limit: float) -> int:
-    """The exit code that the container answers."""
-    until = time.monotonic() + limit
+def ask(address: str, verb: str, arguments: list[str], gives_up: Callable[[], bool], limit: Callable[[], float] | None = None) -> int:
+    """The exit code that the container answers.
+
+    :param limit: seconds for the request, where they may become fewer meanwhile. Default: ``LIMITS``.
+    """
+    began = time.monotonic()
     connection, answer = None, b""
-    while time.monotonic() < until:
+    while time.monotonic() < began + (limit() if limit else LIMITS[verb]):
         if gives_up():
             return ENDING
         try:
@@ -100,18 +102,20 @@ def ask(address: str, verb: str, arguments: list[str], gives_up: Callable[[], bo
                 break  # PostgreSQL asks again
             connection, answer = None, b""
             time.sleep(STEP)
+    if connection is not None:
+        connection.close()
     print("the container archive does not answer", file=sys.stderr)
     return TROUBLE
 
 
 def main(arguments: list[str]) -> int:
-    """``SOCKET push PATH [SECONDS]``, ``SOCKET fetch NAME PATH`` or ``SOCKET restore``; returns the exit code."""
+    """``SOCKET push PATH [SECONDS]``, ``SOCKET fetch NAME PATH`` or ``SOCKET restore [KIND VALUE]``; returns the exit code."""
     address, verb, *rest = arguments
     if verb == "push":
         return push(address, os.path.abspath(rest[0]), float(rest[1]) if len(rest) > 1 else 0.0)
     if verb == "restore":
-        return ask(address, verb, [], lambda: False, LIMITS[verb])
-    code = ask(address, verb, [rest[0], os.path.abspath(rest[1])], lambda: False, LIMITS[verb])
+        return ask(address, verb, rest, lambda: False)
+    code = ask(address, verb, [rest[0], os.path.abspath(rest[1])], lambda: False)
     return code if code in (0, MISSING) else ABORT
 
 

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from sos_constructs.runtime.log import KnownError, log, words
 
-from .client import LIMITS, ask
+from .client import ask
 
 USER = "postgres"
 _REACHED = re.compile(r"last completed transaction was at log time (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)")
@@ -61,7 +61,7 @@ class Drill:
         :raises Damaged: naming the first step that failed.
         """
         with self._timed("fetch"):
-            if ask(self._address, "restore", [], lambda: False, LIMITS["restore"]):
+            if ask(self._address, "restore", [], lambda: False):
                 raise Damaged("the backup could not be fetched; the log of the container archive says why")
         with self._timed("recover"):
             self._recover()
@@ -128,7 +128,7 @@ def main(arguments: list[str]) -> int:
     except Exception as problem:  # noqa: BLE001  # whatever it is, the backup is not proven, and the store must say so
         error = words(problem)
     outcome = {"error": error, "reached": drill.reached, "took": drill.took}
-    return ask(address, "outcome", [json.dumps(outcome)], lambda: False, LIMITS["push"])
+    return ask(address, "outcome", [json.dumps(outcome)], lambda: False)
 
 
 if __name__ == "__main__":

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-import tempfile
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timezone
 from fnmatch import fnmatchcase
-from pathlib import Path
 from typing import Any
 
 from . import wal
+from .chain import Chain
 from .records import Commit, File, Reader
 from .store import Backup, Store
 from .tables import Table, Tables
@@ -37,8 +36,9 @@ class Wanted:
 
 def find(store: Store, tables: Tables, wanted: Wanted) -> dict[str, Any]:
     """The transactions, the oldest first, and from when to when the archive was read."""
-    backups = [each for each in store.backups() if each.done]
-    segments = Segments(store, backups)
+    chain = Chain.read(store)
+    backups = chain.good(store.backups())
+    segments = Segments(store, chain, backups)
     found: list[dict[str, Any]] = []
     first = last = 0.0
     for commit in segments.commits(wanted.since):
@@ -80,15 +80,10 @@ def changes(commit: Commit, tables: Tables, wanted: Wanted) -> list[dict[str, An
 class Segments:
     """The WAL of an archive, in its order, over all timelines."""
 
-    def __init__(self, store: Store, backups: Sequence[Backup]) -> None:
+    def __init__(self, store: Store, chain: Chain, backups: Sequence[Backup]) -> None:
         self._store = store
-        whole = store.wal_files()
-        present = whole.union(store.unfinished())
-        newest = max((each for each in present if wal.parse(each)), default="")
-        histories = store.histories()
-        left = wal.switches(histories.get(int(newest[:8] or "0", 16), ""))
-        self._names = list(wal.needed(backups[0].begin_wal, newest, left)) if backups else []
-        self.missing = [name for name in self._names if name not in present]
+        self._names = chain.after(backups[0]) if backups else []
+        self.missing = chain.missing(backups[0]) if backups else []
 
     def commits(self, since: float) -> Iterator[Commit]:
         """All from some time before a moment on."""
@@ -104,21 +99,15 @@ class Segments:
             if name in self.missing:
                 reader = Reader()
             else:
-                yield from reader.read(self._read(name))
+                yield from reader.read(self._store.content(name))
 
     def _begins(self, number: int) -> float:
         """When the first transaction of a segment was committed, or of the next one that has any."""
         for name in self._names[number:]:
             if name not in self.missing:
-                for commit in Reader().read(self._read(name)):
+                for commit in Reader().read(self._store.content(name)):
                     return commit.seconds
         return float("inf")
-
-    def _read(self, name: str) -> bytes:
-        with tempfile.TemporaryDirectory() as folder:
-            to = Path(folder) / name
-            self._store.fetch(name, to)
-            return to.read_bytes()
 
 
 def _key(file: File) -> str:

@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from .place import CONNECT, READ, Away, needed, secret
+from .place import CONNECT, READ, Away, Stat, needed, secret
 
 KEY = "gcs-service-account-json"
 
@@ -57,9 +57,9 @@ class Gcs:
         session.request = partial(_within_limits, session.request)
         return cloud
 
-    def etag(self, cloud: Any, key: str) -> str | None:
+    def stat(self, cloud: Any, key: str) -> Stat | None:
         blob = cloud.container_client.get_blob(key)
-        return None if blob is None else str(blob.etag)
+        return None if blob is None else Stat(blob.etag, blob.updated.timestamp())
 
     def is_away(self, error: Exception) -> bool:
         from requests import RequestException

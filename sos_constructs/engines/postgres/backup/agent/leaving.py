@@ -63,8 +63,7 @@ def successor(place: Place, own: str, end: End, wal_dir: Path) -> str:
         store = Store(place, name)
         if name == own or (store.read(CLAIM) or {}).get("system") != end.system:
             continue
-        histories = store.histories()
-        newest = max(histories, default=1)
-        if wal.goes_on(end.timeline, wal.position(end.lsn), before, newest, wal.switches(histories.get(newest, ""))):
+        newest = max((int(each[:8], 16) for each in store.wal_files() if each.endswith(".history")), default=1)
+        if wal.goes_on(end.timeline, wal.position(end.lsn), before, newest, wal.switches(store.history(newest))):
             return name
     raise StoreError(f"no archive in {place.url} goes on where this database ends, {end.lsn}; has the other cluster taken over, and is its option backup on?")

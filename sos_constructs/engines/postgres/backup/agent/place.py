@@ -7,7 +7,7 @@ import threading
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from sos_constructs.runtime.log import KnownError
 
@@ -22,6 +22,15 @@ class StoreError(KnownError):
 
 class Away(StoreError):
     """Nobody answers, or not in time. Later it may be different."""
+
+
+class Stat(NamedTuple):
+    """What a store says of an object."""
+
+    etag: str
+    """Another text for each content."""
+    written: float
+    """When, in seconds since 1970, by the store's clock."""
 
 
 class Place(Protocol):
@@ -48,8 +57,8 @@ class Place(Protocol):
     def connect(self) -> Any:
         """Barman's client, within our limits: its own leave a minute and more for each attempt."""
 
-    def etag(self, cloud: Any, key: str) -> str | None:
-        """Another text for each content of an object; None where there is none."""
+    def stat(self, cloud: Any, key: str) -> Stat | None:
+        """None where there is no such object."""
 
     def is_away(self, error: Exception) -> bool:
         """Whether the connection failed, or the server did, and not the request or the content."""

@@ -8,9 +8,10 @@ from collections.abc import Callable
 from dataclasses import asdict
 from typing import Any
 
-from . import finding, tables, wal
+from . import finding, tables
 from .archive import Archive
 from .backups import ASKED
+from .chain import Chain
 from .database import DatabaseError
 from .fencing import lift
 from .leaving import send_rest, wait_for_end
@@ -21,36 +22,37 @@ from .shipping import LATEST
 def listing(archive: Archive, _arguments: list[str]) -> dict[str, Any]:
     """The backups, and the last moment that can be reached."""
     store = archive.store()
-    rows = [asdict(each) | {"good": each.done and store.has(each.end_wal)} for each in store.backups()]
+    backups, chain = store.backups(), Chain.read(store)
+    good = chain.good(backups)
+    rows = [asdict(each) | {"good": each in good, "error": chain.fault(each), "gap": next(iter(chain.missing(each)), "")} for each in backups]
     return {"archive": f"{store.place.url}/{store.server}", "backups": rows, "latest": (store.read(LATEST) or {}).get("time")}
 
 
 def verify(archive: Archive, _arguments: list[str]) -> dict[str, Any]:
     """For each backup whether its files are there, and the WAL segments that are missing after it: from where on nothing can be restored."""
     store = archive.store()
-    whole_ones, histories = store.wal_files(), store.histories()
-    present = whole_ones.union(store.unfinished())  # which is sent when those before it are there
-    newest = max((found[0] for each in present if (found := wal.parse(each))), default=1)
-    left = wal.switches(histories.get(newest, ""))
-    done = [each for each in store.backups() if each.done]
-    rows = [{"files": store.has_files(each.id), "id": each.id, "missing": wal.holes(each.begin_wal, present, left)} for each in done]
-    whole = bool(rows) and all(row["files"] and not row["missing"] for row in rows)
-    return {"backups": rows, "segments": len(whole_ones) - len(histories), "timeline": newest, "whole": whole}
+    backups, chain = store.backups(), Chain.read(store)
+    done = [each for each in backups if each.done and not chain.has_abandoned(each)]
+    rows = [{"files": store.has_files(each.id), "id": each.id, "missing": chain.missing(each)} for each in done]
+    whole = bool(chain.good(done)) and all(row["files"] and not row["missing"] for row in rows)
+    return {"backups": rows, "segments": len(chain.whole), "timeline": chain.timeline, "whole": whole}
 
 
 def plan(archive: Archive, arguments: list[str]) -> dict[str, Any]:
     """Which backup a restore to a target would begin with, and how much WAL it would replay."""
     kind, value = arguments or ("latest", "")
     store = archive.store()
-    source = find(store.place, store.server, Target(kind, value))
-    after = sorted(each for each in store.wal_files() if each[8:] >= source.backup.begin_wal[8:])
-    return {"backup": asdict(source.backup), "segments": len(after), "archive": f"{store.place.url}/{store.server}"}
+    backup, chain = find(store.place, store.server, Target(kind, value)).backup, Chain.read(store)
+    # The target is before the end of the next backup, so a later gap does not matter.
+    ends = [each.end_wal for each in chain.good(store.backups()) if each.end_wal > backup.end_wal]
+    gap = next((name for name in chain.missing(backup) if not ends or name < ends[0]), "")
+    return {"backup": asdict(backup), "segments": len(chain.after(backup)), "gap": gap, "archive": f"{store.place.url}/{store.server}"}
 
 
 def now(archive: Archive, _arguments: list[str]) -> dict[str, Any]:
     """Ask for a backup. The member whose turn it is sees that within seconds."""
-    asked = time.time()
-    archive.store().write(ASKED, {"seconds": asked, "why": "somebody asked for it"})
+    store, asked = archive.store(), time.time()
+    store.write(ASKED, {**(store.read(ASKED) or {}), "seconds": asked, "why": "somebody asked for it"})
     return {"asked": asked}
 
 

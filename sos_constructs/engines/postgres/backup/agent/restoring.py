@@ -17,8 +17,9 @@ from sos_constructs.runtime.files import write_whole
 from sos_constructs.runtime.log import KnownError, log
 
 from . import wal
+from .chain import Chain
 from .place import Place
-from .shipping import LATEST
+from .shipping import AT_ONCE, LATEST
 from .store import Backup, Store
 
 TRIES = 2
@@ -104,20 +105,57 @@ def find(place: Place, server: str, target: Target, own: str = "") -> Source:
     refused: list[str] = []
     reason = Impossible
     found: list[Source] = []
+    losses: list[tuple[float, str]] = []
     for name in [server] if server else Store(place, "").servers():
         if name == own:
             continue
         store = Store(place, name)
-        good = [each for each in store.backups() if each.done and store.has(each.end_wal)]
-        latest = (store.read(LATEST) or {}).get("seconds")
+        latest, backups, chain = store.read(LATEST) or {}, store.backups(), Chain.read(store)  # in this order: each needs what was sent before it
+        if any(each.segment_size != wal.SEGMENT for each in backups):
+            raise Impossible(f"{name}: its WAL segments do not have 16 MiB; restore it where it was made, then use pg_dump")
+        if why := loss(backups, chain, latest.get("position")):
+            losses.append((max(each.begin for each in backups), f"{name}: {why}"))
         try:
-            found.append(Source(store, choose(good, target, latest)))
+            found.append(Source(store, choose(chain.good(backups), target, latest.get("seconds"))))
         except Impossible as error:
-            refused.append(f"{name}: {error}")
+            refused.append(f"{name}: {why if why and not chain.good(backups) else error}")
             reason = NotYet if isinstance(error, NotYet) else reason
     if not found:
         raise reason("; ".join(refused) or f"there is no archive in {place.url}; is the option of= right?")
-    return max(found, key=lambda each: each.backup.begin)
+    if len(found) > 1 and target.kind in ("xid", "name"):
+        firsts = " or ".join(sorted(f"begin_with={each.backup.id!r}" for each in found))
+        raise Impossible(f"this database has {len(found)} archives, and each may have the {target.kind} {target.value}; choose one with {firsts}")
+    source = max(found, key=lambda each: each.backup.begin)
+    when, why = max(losses, default=(0.0, ""))
+    if why and when >= source.backup.begin and target.kind in ("latest", FOLLOW) and not target.backup:
+        accept = f"accept the loss of all later changes with Restore(begin_with={source.backup.id!r})"
+        raise Impossible(f"{why}. Put it back, or make a new backup at the source, or {accept}")
+    return source
+
+
+def loss(backups: Sequence[Backup], chain: Chain, saved: int | None) -> str:
+    """Why a restore of everything would end early; empty when it would not. PostgreSQL takes a missing segment for the end, and starts.
+
+    :param saved: the position up to which the primary has seen all WAL in the store, where it is known.
+    """
+    usable = chain.good(backups) or [each for each in backups if each.done]
+    if not usable:
+        return ""
+    missing = chain.missing(usable[-1])
+    if missing and not (saved and _was_under_way(missing[0], chain, saved)):
+        return f"WAL is missing for backup {usable[-1].id}, the first file is {missing[0]}"
+    if saved and chain.newest and saved > wal.begin_of(chain.newest) + wal.SEGMENT:
+        return f"WAL is missing after {chain.newest}: the archive had the log up to {wal.lsn(saved)}"
+    return ""
+
+
+def _was_under_way(name: str, chain: Chain, saved: int) -> bool:
+    """Whether the segment was being sent together with the newest one, and nothing is missing that counted as saved."""
+    if not wal.parse(name) or chain.newest not in chain.whole:
+        return False
+    begin = wal.begin_of(name)
+    has_all_saved = saved < begin + wal.SEGMENT if name in chain.unfinished else saved <= begin
+    return has_all_saved and wal.begin_of(chain.newest) <= begin + AT_ONCE * wal.SEGMENT
 
 
 @contextmanager

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from .place import CONNECT, READ, needed, secret
+from .place import CONNECT, READ, Stat, needed, secret
 
 
 @dataclass(frozen=True)
@@ -68,8 +68,8 @@ class S3:
         cloud.s3 = boto3.Session().resource("s3", endpoint_url=self.endpoint or None, config=limits)
         return cloud
 
-    def etag(self, cloud: Any, key: str) -> str | None:
-        return next((str(each.e_tag) for each in cloud.s3.Bucket(self.bucket).objects.filter(Prefix=key)), None)
+    def stat(self, cloud: Any, key: str) -> Stat | None:
+        return next((Stat(each.e_tag, each.last_modified.timestamp()) for each in cloud.s3.Bucket(self.bucket).objects.filter(Prefix=key)), None)
 
     def is_away(self, error: Exception) -> bool:
         from botocore.exceptions import ClientError, HTTPClientError, IncompleteReadError

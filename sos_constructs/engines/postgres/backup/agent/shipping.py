@@ -17,7 +17,7 @@ from sos_constructs.runtime.log import KnownError, log
 
 from . import wal
 from .database import Database, State
-from .store import Store
+from .store import Backup, Store
 
 AT_ONCE = 4
 """Segments that are sent at the same time. PostgreSQL asks for one after the other; those behind it are ready before it asks."""
@@ -65,6 +65,11 @@ class Shipping:
         self.latest: float | None = None
         """The last moment, in seconds since 1970, that a restore can reach."""
 
+    @property
+    def gave_up(self) -> bool:
+        """Whether PostgreSQL has deleted WAL that was not sent, and no backup has followed yet."""
+        return bool(self._lost)
+
     def push(self, path: Path) -> None:
         """Send the file for which PostgreSQL asks; returns when it is in the store. Those that wait behind it are sent meanwhile.
 
@@ -101,10 +106,12 @@ class Shipping:
         self._note_latest(self._saved(state))
         self._measure(state, time.time())
 
-    def fill_gap(self) -> list[str]:
+    def fill_gap(self, last: Backup | None) -> list[str]:
         """After a failover: send what the former primary has not sent, from this member's own copy. Returns what is still missing.
 
         Nobody else does: PostgreSQL marks WAL that it has received as archived.
+
+        :param last: the last good backup. WAL before it is not missed.
         """
         state = self._database.state()
         found = wal.parse(state.segment)
@@ -125,10 +132,9 @@ class Shipping:
                 present.update(unsent)
                 log("info", "archive", "sent WAL that the former primary had not sent", segments=len(unsent), first=unsent[0], last=unsent[-1])
             self._filled, self.took_over = timeline, False
-        good = [each for each in store.backups() if each.done]
-        if good and good[-1].begin > self._lost_at:
+        if last and last.begin > self._lost_at:
             self._lost.clear()
-        absent = self._lost | set(wal.holes(good[-1].begin_wal, present, left) if good else [])
+        absent = self._lost | set(wal.holes(last.begin_wal, present | {state.segment}, left) if last else [])
         # Several are sent at once, so one that is on its way may be missing before one that has arrived.
         missing = sorted(name for name in absent.difference(self._ready()) if not store.has(name))
         self._lost.intersection_update(missing)  # PostgreSQL had given some up, and they arrived all the same
@@ -214,7 +220,7 @@ class Shipping:
             self.latest = reached[-1]
             self._beats = [each for each in self._beats if each[0] > saved]
             moment = datetime.fromtimestamp(self.latest, timezone.utc)  # as in the rest of the agents
-            self._store().write(LATEST, {"seconds": self.latest, "time": moment.isoformat(timespec="seconds")})
+            self._store().write(LATEST, {"position": saved, "seconds": self.latest, "time": moment.isoformat(timespec="seconds")})
 
 
 def _ended(name: str, left: dict[int, int]) -> bool:

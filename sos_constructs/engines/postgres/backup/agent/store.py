@@ -15,8 +15,8 @@ import shutil
 import subprocess
 import tempfile
 import threading
-from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime, timezone
 from pathlib import Path
@@ -25,8 +25,9 @@ from typing import Any
 from . import wal
 from .azure_blob import AzureBlob
 from .gcs import Gcs
-from .place import Away, Place, StoreError, surroundings
+from .place import Away, Place, Stat, StoreError, surroundings
 from .s3 import S3
+from .volume import LAUNCHER, Volume
 
 CLAIM = "claim.json"
 """Which database writes an archive, and since when."""
@@ -34,7 +35,7 @@ COMPRESSION = "zstd"
 UNFINISHED = "unfinished"
 """Folder for the segment that is still being written. Not among Barman's WAL: its commands would take it for the whole segment."""
 
-_KINDS: Mapping[str, type[S3 | Gcs | AzureBlob]] = {"aws-s3": S3, "azure-blob-storage": AzureBlob, "google-cloud-storage": Gcs}
+_KINDS: Mapping[str, type[S3 | Gcs | AzureBlob | Volume]] = {"aws-s3": S3, "azure-blob-storage": AzureBlob, "google-cloud-storage": Gcs, "volume": Volume}
 
 
 class Missing(StoreError):
@@ -56,6 +57,7 @@ class Backup:
     size: int
     version: int
     error: str = ""
+    segment_size: int = wal.SEGMENT
 
 
 def place(declared: Mapping[str, Any], credentials: Path) -> Place:
@@ -102,8 +104,15 @@ class Store:
 
         :raises Missing: when there is none of this name.
         """
+        return self.stat(f"{UNFINISHED}/{name}").etag
+
+    def stat(self, name: str) -> Stat:
+        """What the store says of an object.
+
+        :raises Missing: when there is none of this name.
+        """
         with self._said("list"):
-            found = self.place.etag(self._cloud(), self._key(f"{UNFINISHED}/{name}"))
+            found = self.place.stat(self._cloud(), self._key(name))
         if found is None:
             raise Missing(f"no {name} in the store")
         return found
@@ -120,7 +129,7 @@ class Store:
 
     def unfinished(self) -> list[str]:
         """Names of the unfinished segments."""
-        return [Path(key).name for key in self._list(f"{UNFINISHED}/")]
+        return [name for key in self._list(f"{UNFINISHED}/") if wal.parse(name := Path(key).name)]
 
     def drop_unfinished(self, names: list[str]) -> None:
         """Delete them: the whole segments are there."""
@@ -136,10 +145,17 @@ class Store:
         """Whether the whole segment is there."""
         return any(wal.whole(Path(key).name) for key in self._list(f"wals/{segment[:16]}/{segment}"))
 
-    def histories(self) -> dict[int, str]:
-        """Each timeline's history file."""
-        names = [Path(key).name for key in self._list("wals/") if ".history" in key]
-        return {int(name[:8], 16): self._read(f"wals/{name}", COMPRESSION if name.endswith(".zst") else "").decode() for name in names}
+    def history(self, timeline: int) -> str:
+        """A timeline's history file; empty where there is none, as for the first one."""
+        with suppress(Missing):
+            return self.content(f"{timeline:08X}.history").decode()
+        return ""
+
+    def content(self, name: str) -> bytes:
+        """A WAL file, as :meth:`fetch` has it."""
+        with tempfile.TemporaryDirectory() as folder:
+            self.fetch(name, to := Path(folder, name))
+            return to.read_bytes()
 
     def read(self, name: str) -> dict[str, Any] | None:
         """A JSON document of our own; None where there is none."""
@@ -157,9 +173,20 @@ class Store:
     def backups(self) -> list[Backup]:
         """Every base backup, the oldest first, those that failed too. The log has their order: a clock may have been wrong."""
         from barman.cloud import CloudBackupCatalog
+        from barman.infofile import BackupInfo
 
         with self._said("list"):
-            found = CloudBackupCatalog(self._cloud(), self.server).get_backup_list()
+            catalog = CloudBackupCatalog(self._cloud(), self.server)
+            found = catalog.get_backup_list()
+        for id in catalog.unreadable_backups:  # Barman leaves them out, whether they are damaged or the store failed for a moment
+            try:
+                text = self._read(f"base/{id}/backup.info")
+            except Missing:  # it is being made
+                continue
+            with suppress(Exception):  # a damaged one must not hide the others
+                info = BackupInfo(id)
+                info.load(file_object=io.BytesIO(text))
+                found[id] = info
         return sorted((_backup(id, info) for id, info in found.items()), key=lambda each: (each.begin_wal[8:], each.id))
 
     def has_files(self, backup: str) -> bool:
@@ -182,16 +209,17 @@ class Store:
         self._run("barman-cloud-restore", *self.place.options(), self.place.url, self.server, backup, str(to))
         to.chmod(0o700)  # PostgreSQL takes no other
 
-    def expire(self, oldest: Backup) -> None:
-        """Delete what is older than this backup, and the WAL before it.
+    def expire(self, kept: Iterable[Backup]) -> None:
+        """Delete what is older than all these backups, and the WAL before them.
 
         Barman keeps what failed or was broken off, and all WAL of its timeline, for ever. And it would count backups that cannot be restored.
         """
+        oldest = min(each.id for each in kept)  # Barman orders by name, which is the time of a clock that may have been wrong
         folder, done = self._key("base/"), {each.id for each in self.backups() if each.done}
         ids = {key: key[len(folder) :].partition("/")[0] for key in self._list("base/")}
         with self._said("delete"):
-            self._cloud().delete_objects([key for key, id in ids.items() if id < oldest.id and id not in done])
-        newer = {id for id in ids.values() if id >= oldest.id}  # Barman counts no failed ones, so with them it keeps a few more
+            self._cloud().delete_objects([key for key, id in ids.items() if id < oldest and id not in done])
+        newer = {id for id in ids.values() if id >= oldest}  # Barman counts no failed ones, so with them it keeps a few more
         policy = ["--retention-policy", f"REDUNDANCY {len(newer)}"]
         self._run("barman-cloud-backup-delete", *self.place.options(), *policy, self.place.url, self.server)
 
@@ -201,7 +229,8 @@ class Store:
             raise StoreError(f"the image has no {program}")
         with surroundings(self.place.environment()):
             environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
-        done = subprocess.run([found, *arguments], capture_output=True, text=True, check=False, env=environment)
+        launcher = LAUNCHER if isinstance(self.place, Volume) else ()
+        done = subprocess.run([*launcher, found, *arguments], capture_output=True, text=True, check=False, env=environment)
         if done.returncode:
             said = [line for line in (done.stderr + done.stdout).splitlines() if line.strip()]
             raise StoreError(f"{program} ended with {done.returncode}: {said[-1] if said else 'no message'}")
@@ -261,6 +290,7 @@ def _backup(id: str, info: Any) -> Backup:
         size=int(info.cluster_size or info.size or 0),
         version=int(info.version or 0) // 10000,
         error="" if done else str(info.error or info.status),
+        segment_size=int(info.xlog_segment_size or wal.SEGMENT),
     )
 
 

@@ -20,6 +20,11 @@ def parse(file: str) -> tuple[int, int] | None:
     return (int(file[:8], 16), int(file[8:16], 16) * 256 + int(file[16:], 16)) if _NAME.fullmatch(file) else None
 
 
+def begin_of(segment: str) -> int:
+    """The position at which a segment begins."""
+    return (int(segment[8:16], 16) << 32) + int(segment[16:], 16) * SEGMENT
+
+
 def whole(file: str) -> bool:
     """Whether an object of this name is a whole segment, compressed or not: neither a part of one, nor the note on a backup that began in it."""
     segment, _, form = file.partition(".")
