@@ -1,5 +1,5 @@
 """What `make bench` runs: start-up against an empty cdk8s app, cost per object, sosctl; with --cluster or --redis the write gap of every
-fault, with --pgbench the settings, with --backup what the archive costs.
+fault, with --pgbench the settings, with --backup what the archive costs, with --store whether a failover waits for it.
 
 Figures go into docs/explanation/benchmarks.md, between markers; what was not measured this time stays as it is. --cluster breaks members, and nodes
 where a breakable cluster is known, of the reference app on the cluster of the current kubeconfig.
@@ -215,6 +215,7 @@ TITLES = {
     "worth": "What the agent adds to Patroni",
     "redis": "Faults of Redis",
     "backup": "Cost of backups",
+    "store": "Failover and the store",
     "settings": "PostgreSQL settings",
 }
 
@@ -228,6 +229,7 @@ def main() -> None:
     parser.add_argument("--redis", action="store_true", help="break an HaRedis on the current breakable cluster, and measure nothing else")
     parser.add_argument("--worth", action="store_true", help="measure what the agent adds to Patroni, with and without it, and nothing else")
     parser.add_argument("--backup", action="store_true", help="measure the archive, and nothing else; needs what make test-tools brings")
+    parser.add_argument("--store", action="store_true", help="measure failovers with and without an archive, on the current breakable cluster")
     parser.add_argument("--rounds", type=int, default=3, help="of every fault, killed source or pgbench, which takes at least 5 (default: %(default)s)")
     parser.add_argument("--only", default="", help="regular expression: only these faults, or steps of --backup")
     parser.add_argument("--pgbench", action="store_true", help="compare the settings with PostgreSQL's own and the requirement's, and measure nothing else")
@@ -255,6 +257,11 @@ def main() -> None:
         from tools import backup_bench
 
         publish("backup", command, "\n".join(kept_rows("backup", backup_bench.measure(arguments.rounds, arguments.only))))
+        return
+    if arguments.store:
+        from tools import store_bench
+
+        publish("store", command, store_bench.measure(arguments.rounds))
         return
     if arguments.pgbench:
         from tools import settings_bench

@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack
 from pathlib import Path
 
 from sos_constructs import SPILO
 
 import pytest
 
-from tests.cluster import chart, deploy, kube
+from tests.cluster import chart, kube
 from tests.cluster.breakable import Breakable
 from tests.cluster.client import Ledger
 from tests.cluster.faults import assert_kept
 from tests.cluster.installation import Installation
+from tests.cluster.small_volumes import small_volumes
 
 NAMESPACE = "sos-small-disk"
 MIB = 700
@@ -36,25 +34,7 @@ with open({FILL!r}, "ab", buffering=0) as file:
 
 @pytest.fixture
 def small(nodes_may_break: Breakable) -> Iterator[Installation]:
-    """Three members, each on a small file system of its own in this machine's memory: the volumes are folders of one disk otherwise, which others need."""
-    deploy.remove(NAMESPACE, nodes_may_break)
-    by_node: dict[str, tuple[str, str]] = {}
-    for volume in kube.items("persistentvolumes"):
-        if volume["status"]["phase"] == "Available" and "local" in volume["spec"]:
-            node = json.dumps(volume["spec"]["nodeAffinity"])
-            by_node[node] = volume["metadata"]["name"], volume["spec"]["local"]["path"]
-    assert len(by_node) >= 3, "not three nodes with a free volume"
-    with ExitStack() as undo:
-        for ordinal, (name, path) in enumerate(list(by_node.values())[:3]):
-            assert Path(path).is_relative_to(nodes_may_break.home / "data")
-            assert not list(Path(path).iterdir()), f"{path} is not empty"
-            subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={MIB}m,mode=0777", "tmpfs", path], check=True)
-            undo.callback(unmount, path)
-            claim = {"spec": {"claimRef": {"namespace": NAMESPACE, "name": f"data-postgres-{ordinal}"}}}
-            kube.kubectl("patch", "persistentvolume", name, "-p", json.dumps(claim))
-            undo.callback(kube.run, "patch", "persistentvolume", name, "--type=json", "-p", json.dumps([{"op": "remove", "path": "/spec/claimRef"}]))
-        undo.callback(deploy.remove, NAMESPACE, nodes_may_break, by_force=True)
-        deploy.prepare(NAMESPACE, nodes_may_break)
+    with small_volumes(NAMESPACE, nodes_may_break, MIB):
         kube.apply(chart.beside(NAMESPACE, image=SPILO, priority_class_name=None))
         yield Installation(namespace=NAMESPACE, image=SPILO)
 
@@ -66,11 +46,6 @@ def make_room(tool: Breakable) -> None:
             path = Path(volume["spec"]["local"]["path"])
             assert path.is_relative_to(tool.home / "data")
             (path / Path(FILL).name).unlink(missing_ok=True)
-
-
-def unmount(path: str) -> None:
-    """Also where a process that is just ending still has a file open."""
-    subprocess.run(["umount", "--lazy", path], check=True)
 
 
 @pytest.mark.release

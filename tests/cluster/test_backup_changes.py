@@ -1,0 +1,116 @@
+"""Backups of a database that runs: switched on and off, moved, with other keys, and with a volume that fills. A drill proves each outcome."""
+
+from __future__ import annotations
+
+import json
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from sos_constructs import Resources
+
+import pytest
+
+from tests.cluster import kube
+from tests.cluster.archived import apply, ask, good_backups, pods_store, prove, wait_saved
+from tests.cluster.breakable import Breakable
+from tests.cluster.client import Ledger
+from tests.cluster.faults import assert_kept, wait_rollout
+from tests.cluster.installation import Installation
+from tests.cluster.small_volumes import small_volumes
+from tests.object_store import NEXT_KEY, SECRET, ObjectStore
+
+NAMESPACE = "backup-changes"
+MIB = 2048
+"""Of a volume, as the size ``laptop`` has it."""
+ROOMY = Resources(cpu_request="100m", memory_request="256Mi", memory_limit="3Gi")
+"""These volumes are memory, and count for the container that fills them."""
+NEXT_SEGMENT = "SELECT pg_logical_emit_message(true, 'tests', ''), pg_switch_wal()"
+
+pytestmark = pytest.mark.release
+
+
+@pytest.fixture(scope="module")
+def store(tool: Breakable | None) -> Iterator[ObjectStore]:
+    yield from pods_store(tool)
+
+
+@pytest.fixture(scope="module")
+def database(store: ObjectStore, tool: Breakable) -> Iterator[Installation]:
+    """It begins without backups."""
+    with small_volumes(NAMESPACE, tool, MIB):
+        made = apply(NAMESPACE, store, saves=False, resources=ROOMY)
+        made.wait_healthy()
+        yield made
+
+
+@contextmanager
+def writing(database: Installation, what: str, figure: list[str]) -> Iterator[None]:
+    """A client writes meanwhile. Afterwards everything can be restored."""
+    ledger = Ledger(database, "change", writers=1)
+    yield
+    seconds = wait_saved(database)
+    outcome = ledger.stop()
+    figure.append(outcome.line(f"backup, {what}, all saved {seconds:.0f} s later"))
+    assert_kept(outcome)
+    prove(database)
+
+
+def switch(database: Installation, store: ObjectStore, *, on: bool) -> str:
+    """Returns the primary."""
+    apply(NAMESPACE, store, saves=on, resources=ROOMY)
+    wait_rollout(database)
+    primary = database.wait_healthy()
+    assert database.sql(primary, "SHOW archive_mode") == [["on" if on else "off"]]
+    return primary
+
+
+def test_switched_on_and_off_and_on(database: Installation, store: ObjectStore, figure: list[str]) -> None:
+    with writing(database, "switched on", figure):
+        switch(database, store, on=True)
+    with writing(database, "switched off and on again", figure):
+        primary = switch(database, store, on=False)
+        assert all("archive" not in containers for _, containers in database.lives().values())
+        database.sql(primary, NEXT_SEGMENT)
+        switch(database, store, on=True)
+
+
+def test_a_wrong_key_is_told_and_the_next_one_is_taken(database: Installation, store: ObjectStore, figure: list[str]) -> None:
+    def give(key: str) -> None:
+        kube.kubectl("patch", "secret", "object-storage-credentials", "-n", NAMESPACE, "-p", json.dumps({"stringData": {"s3-access-key-id": key}}))
+
+    def said() -> str:
+        return kube.kubectl("logs", "-n", NAMESPACE, primary, "--all-containers")
+
+    primary, lives = switch(database, store, on=True), database.lives()
+    with writing(database, "a wrong key, then a new one", figure):
+        give("wrong")
+        kube.arrives(NAMESPACE, "the store refuses", lambda: "InvalidAccessKeyId" in said())
+        database.sql(primary, NEXT_SEGMENT)
+        give(NEXT_KEY)
+        kube.hurry(NAMESPACE)
+    assert database.lives() == lives
+    assert SECRET not in said()
+
+
+def test_wal_never_fills_the_volume(database: Installation, store: ObjectStore, figure: list[str]) -> None:
+    """More is written than the volume holds, while the store hangs."""
+    primary = switch(database, store, on=True)
+    wait_saved(database)
+    started = database.server_started(primary)
+    with writing(database, "more WAL than the volume holds", figure), store.misbehaving("hanging"):
+        for _ in range(MIB // 16 + 10):
+            database.sql(primary, NEXT_SEGMENT)
+            time.sleep(0.5)
+    assert database.server_started(primary) == started
+    assert good_backups(database)[0]["gap"], "WAL was given up"
+
+
+def test_another_store(database: Installation, store: ObjectStore, figure: list[str]) -> None:
+    primary, lives = switch(database, store, on=True), database.lives()
+    with writing(database, "moved to another folder", figure):
+        database.sql(primary, NEXT_SEGMENT)
+        apply(NAMESPACE, store, folder="elsewhere", resources=ROOMY)
+        kube.arrives(NAMESPACE, "the other folder", lambda: "/elsewhere/" in ask(database, "list")["archive"])
+    assert ask(database, "verify")["whole"]
+    assert database.lives() == lives
