@@ -357,7 +357,7 @@ def makes_sense(annotation: str, value: object) -> bool:
 
 ALLOWED: dict[tuple[str, str], str] = {
     **dict.fromkeys(product(("Database.sql",), ("''",)), "no SQL"),
-    **dict.fromkeys(product(("AzureBlob.folder", "Gcs.folder", "S3.folder"), ("''",)), "a bucket may be for backups alone"),
+    **dict.fromkeys(product(("AzureBlob.folder", "Gcs.folder", "S3.folder", "Volume.folder"), ("''",)), "a bucket may be for backups alone"),
     **dict.fromkeys(product(("SecretHandle.namespace",), ("''",)), "others make the Secret, in any namespace"),
     **dict.fromkeys(product(("ExternalSecrets.prefix",), ("''",)), "a store may be the installation's alone"),
     **dict.fromkeys(

@@ -319,10 +319,11 @@ def test_the_rights_of_the_printed_policy_are_enough(postgres_factory: PostgresF
 
 
 @pytest.mark.deep
-def test_an_archive_of_cloudnativepg_is_restored(postgres_factory: PostgresFactory, store: ObjectStore, archive_of) -> None:
+@pytest.mark.parametrize("folder", ["prod", ""], ids=["in a folder", "at the root of its bucket"])
+def test_an_archive_of_cloudnativepg_is_restored(postgres_factory: PostgresFactory, store: ObjectStore, archive_of, folder: str) -> None:
     """It calls the same commands, compresses with gzip, and writes none of our own documents."""
     server = postgres_factory()
-    place, kept = (f"s3://{BUCKET}/prod", "cluster-example"), Path(tempfile.mkdtemp(prefix="sos-wal-"))
+    place, kept = (f"s3://{BUCKET}/{folder}", "cluster-example"), Path(tempfile.mkdtemp(prefix="sos-wal-"))
     kept.chmod(0o777)
     server.append_conf(f"archive_mode = on\narchive_command = 'cp %p {kept}/%f'")
     server.restart()
@@ -336,7 +337,7 @@ def test_an_archive_of_cloudnativepg_is_restored(postgres_factory: PostgresFacto
     other = postgres_factory()
     back = archive_of(other)
     back.declare(
-        store, cluster={}, identity="new", folder="prod", restore={"server": "cluster-example", "target": {"kind": "latest", "value": "", "backup": ""}}
+        store, cluster={}, identity="new", folder=folder, restore={"server": "cluster-example", "target": {"kind": "latest", "value": "", "backup": ""}}
     )
     restored(back, other)
     assert other.psql("SELECT count(*) FROM t") == "1000"

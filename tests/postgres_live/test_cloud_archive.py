@@ -101,5 +101,5 @@ def test_a_store_that_is_away_is_no_empty_store(store: CloudStore, tmp_path: Pat
     with answering(503) as broken, answering(403) as refusing:
         command: list[str | Path] = [PROGRAMS / "python", "-c", ASK, json.dumps(place), tmp_path, f"http://127.0.0.1:{free_port()}", broken, refusing]
         environment = {**os.environ, "PYTHONPATH": str(tmp_path / "code")}
-        done = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, timeout=200, check=True)
+        done = subprocess.run(command, env=environment, cwd=tmp_path, stdout=subprocess.PIPE, text=True, timeout=200, check=True)
     assert done.stdout.split() == ["Away", "Away", "StoreError"]

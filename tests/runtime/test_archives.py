@@ -35,6 +35,7 @@ BROUGHT = {
     "gcs.py": ("barman", "google", "requests"),
     "s3.py": ("barman", "boto3", "botocore"),
     "store.py": ("barman",),
+    "volume_provider.py": ("barman",),
 }
 """What the image of backups has beside Python; imported where it is used."""
 

@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:dadaa6c0f1d3165aaa45b295aa2f2d2c7f4b8cc84658bacb0775b9dea4b19950
+              value: sha256:608b92a79dc1598fb426cadd002f574e3225cc83415a1bc587ca4c2a44cde552
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-dadaa6c0f1
+            name: postgres-archive-608b92a79d
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

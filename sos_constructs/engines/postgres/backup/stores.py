@@ -90,7 +90,7 @@ class Volume:
     """
 
     claim: str
-    folder: str = "postgres"
+    folder: Annotated[str, MAY_BE_EMPTY] = "postgres"
 
 
 Bucket = S3 | Gcs | AzureBlob

@@ -236,7 +236,7 @@ class Store:
             raise StoreError(f"{program} ended with {done.returncode}: {said[-1] if said else 'no message'}")
 
     def _key(self, name: str) -> str:
-        return f"{self.place.folder}/{self.server}/{name}"
+        return f"{self.place.folder}/{self.server}/{name}".lstrip("/")  # the folder may be empty
 
     def _list(self, prefix: str) -> list[str]:
         with self._said("list"):
