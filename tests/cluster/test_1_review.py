@@ -15,6 +15,8 @@ from tests.review.test_verdicts import read
 
 EVERY = 7
 """Of the recorded cases one in so many is asked."""
+BOUND = ("PersistentVolume.1", "PersistentVolumeClaim.1")
+"""A controller binds these samples to each other sooner or later, which changes the verdicts. They were recorded unbound."""
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -26,7 +28,7 @@ def there(version: str) -> Iterator[None]:
 
 def test_the_recorded_verdicts_are_the_api_servers():
     known = recorded.verdicts()
-    cases = list(known)[::EVERY]
+    cases = [case for case in list(known)[::EVERY] if case.sample not in BOUND]
     assert len(cases) >= 400
     assert asking.verdicts(cases) == {case: known[case] for case in cases}
 
