@@ -71,8 +71,7 @@ The exit code is that of the worst consequence, and 0 below `--fail-on`. The def
 
 `sosctl diff` does not know who reads a ConfigMap in another repository. A change of one that no pod of these manifests reads is a `reload`.
 
-It reads YAML as kubectl does, with two exceptions inside brackets and braces. A word that ends with `:` is refused there: put it in quotes.
-A tag directly before a comma, as in `[!x, z]`, gives other values.
+It reads YAML and JSON as kubectl does. Tests compare the two.
 
 ## The picture
 

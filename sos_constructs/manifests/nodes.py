@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from functools import lru_cache
 from typing import Any
 
 from sos_constructs.manifests import scalars
+from sos_constructs.manifests.events import of_first_document
 from sos_constructs.manifests.scalars import Scalar, UnreadableError
 
 MAX_DEPTH = 100
@@ -22,33 +22,9 @@ def first_document(text: str) -> Any:
     """
     import yaml
 
-    parser = _parser()(text)
-    try:
-        events, next_event, ends = [], parser.get_event, (yaml.DocumentEndEvent, yaml.StreamEndEvent)
-        while (event := next_event()).__class__ not in ends:
-            events.append(event)
-    finally:
-        parser.dispose()
+    events = of_first_document(text)
     start = 2  # after those that open the stream and the document
     return _Document(yaml, events).node(start, MAX_DEPTH)[0] if len(events) > start else None
-
-
-@lru_cache(maxsize=1)
-def _parser() -> Any:
-    """PyYAML's parser without its constructor: libyaml where it is there, else the one in Python."""
-    try:
-        from yaml._yaml import CParser
-    except ImportError:
-        from yaml import parser, reader, scanner
-
-        class Parser(reader.Reader, scanner.Scanner, parser.Parser):
-            def __init__(self, stream: str) -> None:
-                reader.Reader.__init__(self, stream)
-                scanner.Scanner.__init__(self)
-                parser.Parser.__init__(self)
-
-        return Parser
-    return CParser
 
 
 class _Document:

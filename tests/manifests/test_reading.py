@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import itertools
 import json
-import re
 from collections.abc import Callable
 from typing import Any
 
@@ -52,8 +52,6 @@ def compare(files: dict[str, bytes]) -> tuple[dict[str, Any], set[str]]:
     return wrong, laxer
 
 
-#: PyYAML's grammar is newer than go-yaml's: in a flow collection it ends a word before ``:`` and a tag before a comma or a bracket.
-NOT_ALIKE = re.compile(rb":\s*[,\]}]|![^\s]*[,\[\]{}]")
 #: Only kubectl refuses these, those of JSON only before 1.34. The list without apiVersion is refused later.
 LAXER = {"json-escapes-as-yaml", "list-nested", "list-typed-half"} | {
     *("json-flow-yaml", "json-then-comment", "json-then-yaml", "json-leading-zero", "json-hex", "json-plus", "json-nan", "json-infinity", "json-words"),
@@ -63,7 +61,16 @@ LAXER = {"json-escapes-as-yaml", "list-nested", "list-typed-half"} | {
 
 def test_scalars_in_every_place():
     files = {name: (head(name) + text).encode() for name, text in in_contexts()}
-    wrong, _ = compare({name: data for name, data in files.items() if not NOT_ALIKE.search(data)})
+    wrong, _ = compare(files)
+    assert not wrong
+
+
+def test_colons_and_tags_before_commas_and_brackets():
+    """There go-yaml's grammar is older than PyYAML's."""
+    words = ["x:", "ä::", "x :", "!x", "!", "!!str", "!x[0]", "!!,", "'x:,'", "&a x:", "\U000f0000:", '"\\U000f0000"', "z"]
+    places = "[{}, {}]", "[{},{} ]", "{{k: {}, {}}}", "{} {}"
+    texts = [place.format(*pair) for place in places for pair in itertools.product(words, repeat=2)]
+    wrong, _ = compare({f"f-{i}": f"{head(f'f-{i}')}data: {text}\n".encode() for i, text in enumerate(texts)})
     assert not wrong
 
 
@@ -83,7 +90,7 @@ TEXTS = st.builds(lambda context, word, more: context.format(word + more), st.sa
 @given(st.lists(TEXTS, min_size=40, max_size=60))
 def test_generated_texts(texts: list[str]):
     files = {f"f-{i}": (head(f"f-{i}") + text).encode() for i, text in enumerate(texts)}
-    wrong, _ = compare({name: data for name, data in files.items() if not NOT_ALIKE.search(data)})
+    wrong, _ = compare(files)
     assert not wrong
 
 
@@ -117,5 +124,5 @@ def test_generated_objects(given: list[tuple[Any, Any]]):
     files = {}
     for i, (value, dump) in enumerate(given):
         files[f"f-{i}"] = dump({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": f"f-{i}"}, "data": value}).encode("utf-8", "replace")
-    wrong, _ = compare({name: data for name, data in files.items() if not NOT_ALIKE.search(data)})
+    wrong, _ = compare(files)
     assert not wrong
