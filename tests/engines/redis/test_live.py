@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import signal
 import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
+
+from sos_constructs.engines.redis.agent.decide import APPOINTED
+from sos_constructs.engines.redis.agent.labels import RECORD
 
 import pytest
 
@@ -14,6 +18,7 @@ from tests.engines.redis import drills
 from tests.engines.redis.ledger import Client
 from tests.engines.redis.members import PASSWORD, Members, possible
 from tests.programs import program
+from tests.waiting import until
 
 ROUTINE = {"pod deleted", "server back without data", "pod frozen", "server paused", "pod paused"}
 
@@ -51,6 +56,28 @@ def test_a_primary_hands_over_while_another_member_is_gone(installation: Members
         member.create()
     drills.healthy(installation)
     assert leads
+
+
+def test_a_sentinel_that_stood_still_helps_to_replace_the_primary(installation: Members):
+    """In TILT mode it misses nobody, and the last Sentinel alone is no majority. Only an appointment would end that."""
+    primary = drills.healthy(installation)
+    stood, last = (member for member in installation.all if member != primary)
+
+    def epoch() -> int:
+        return int(installation.api.objects["configmaps/redis-members"]["metadata"]["annotations"][RECORD["epoch"]])
+
+    until(lambda: all(member.ask("sentinel", "ckquorum", "redis", program="sentinel").startswith("OK 3") for member in (stood, last)))
+    time.sleep(drills.SETTLED_SECONDS)
+    before = epoch()
+    stood.signal("sentinel", signal.SIGSTOP)
+    time.sleep(3)  # TILT mode begins after a pause of two seconds
+    primary.delete(grace=False)
+    stood.signal("sentinel", signal.SIGCONT)
+    until(lambda: epoch() > before)
+    elected = epoch() < before + APPOINTED
+    primary.create()
+    drills.healthy(installation)
+    assert elected
 
 
 @pytest.mark.deep

@@ -34,13 +34,14 @@ class Asked:
         self.commands: list[tuple[Any, ...]] = []
         self.refuses: set[str] = set()
         self.sentinel_knows: list[str] = []
-        self.flags = "master"
+        self.flags, self.silent = "master", "100"
 
     def __call__(self, door: Door, *commands: Any, seconds: float = 1) -> list[Any]:
         self.commands += commands
         if commands[0][:2] == ("CONFIG", "SET") and commands[0][2] in self.refuses:
             raise Refused("CONFIG", "ERR")
-        answers = {"REPLICAS": [["name", "x", "ip", address] for address in self.sentinel_knows], "PRIMARY": ["name", "redis", "flags", self.flags]}
+        primary = ["flags", self.flags, "last-ok-ping-reply", self.silent, "down-after-milliseconds", "1000"]
+        answers = {"REPLICAS": [["name", "x", "ip", address] for address in self.sentinel_knows], "PRIMARY": primary}
         return [answers.get(words[1], []) for words in commands]
 
     def take(self) -> list[tuple[Any, ...]]:
@@ -163,16 +164,17 @@ def test_sentinel_forgets_a_member_that_is_gone_and_not_one_that_is_new(own: Own
         assert (reset in asked.take()) is forgets, now
 
 
-def test_sentinel_forgets_nobody_while_the_primary_is_lost(own: Own):
+@pytest.mark.parametrize(("flags", "silent"), [("master,s_down", "100"), pytest.param("master", "1500", id="in TILT mode")])
+def test_sentinel_forgets_nobody_while_the_primary_is_lost(own: Own, flags: str, silent: str):
     """It would forget the replicas, too. Then it could replace nobody until the primary is back."""
     asked, clock = Asked(), [0.0]
     step, reset = Watcher(own, asked, lambda: clock[0]), ("SENTINEL", "RESET", "redis")
-    asked.sentinel_knows, asked.flags = [C], "master,s_down"
+    asked.sentinel_knows, asked.flags, asked.silent = [C], flags, silent
     step()
     clock[0] = TURN_SECONDS * 3
     step()
     assert reset not in asked.take()
-    asked.flags = "master"
+    asked.flags, asked.silent = "master", "100"
     step()
     assert reset in asked.take()
 

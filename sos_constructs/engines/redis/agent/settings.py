@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 
 from sos_constructs.runtime.log import log
 from sos_constructs.runtime.loop import NotYet
@@ -20,6 +20,11 @@ PERIODS = ("INFO-PERIOD", 1000, "PING-PERIOD", 250, "ASK-PERIOD", 250)
 
 Its defaults are 10 s, 1 s and 1 s. For the first, it can replace no primary after it has forgotten a member. The second is also its pause before it connects
 again: a new primary would be taken for lost because nobody has asked it yet, and be replaced although it takes writes.
+"""
+TILT = ("TILT-PERIOD", 3000)
+"""For how many milliseconds a Sentinel that stood still only listens. Of three members, the last one alone cannot replace a primary meanwhile.
+
+Three times ``INFO-PERIOD``, as in Sentinel's defaults. It has also heard the other Sentinels by then, which speak every two seconds.
 """
 TURN_SECONDS, PAUSE_SECONDS = 10, 3
 """How long a member's turn to forget lasts. In its last seconds nobody begins: a Sentinel that has forgotten needs one or two to know all replicas again."""
@@ -109,11 +114,11 @@ class Watcher:
         """
         own, name, now = self._own, self._own.pod.installation, self._clock()
         questions = [("SENTINEL", question, name) for question in ("REPLICAS", "SENTINELS", "PRIMARY")]
-        _, replicas, sentinels, primary = self._ask(door, ("SENTINEL", "DEBUG", *PERIODS), *questions)
+        _, replicas, sentinels, primary = self._ask(door, ("SENTINEL", "DEBUG", *PERIODS, *TILT), *questions)
         gone = {_read(each)["ip"] for each in (*replicas, *sentinels)} - {own.pod.address, *(member.address for member in own.known.others)}
         self._gone = {address: self._gone.get(address, now) for address in gone}
         forgotten = sorted(address for address, since in self._gone.items() if now - since >= GONE_SECONDS)
-        if forgotten and _read(primary)["flags"] == "master" and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
+        if forgotten and _answers(_read(primary)) and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
             self._ask(door, ("SENTINEL", "RESET", name))
             log("info", "sentinel", "forgets members that are gone", addresses=forgotten)
 
@@ -121,6 +126,11 @@ class Watcher:
 def is_turn(number: int, instances: int, now: float) -> bool:
     """Whether this member's Sentinel may forget now."""
     return int(now // TURN_SECONDS) % max(1, instances) == number and now % TURN_SECONDS < TURN_SECONDS - PAUSE_SECONDS
+
+
+def _answers(primary: Mapping[str, str]) -> bool:
+    """Whether Sentinel reaches the primary. In TILT mode it sets no flag for one that it misses."""
+    return primary["flags"] == "master" and int(primary["last-ok-ping-reply"]) < int(primary["down-after-milliseconds"])
 
 
 def _read(said: Sequence[str]) -> dict[str, str]:
