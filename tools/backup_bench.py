@@ -21,7 +21,7 @@ from typing import Any
 
 from tests.object_store import BUCKET, ENVIRONMENT, PROGRAMS, ObjectStore, running_store
 from tests.postgres_live.archives import Archive, archives, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory, running_servers
+from tests.postgres_live.servers import Postgres, PostgresFactory, running_servers
 from tools.bench import percentile
 
 SCALES = 10, 50

@@ -24,7 +24,7 @@ from pathlib import Path
 
 import attrs
 
-from tests.postgres_live.conftest import Postgres, _bin_dir, _server_user
+from tests.postgres_live.servers import Postgres, _bin_dir, _server_user
 
 REQUIREMENT = {
     "max_connections": "200",

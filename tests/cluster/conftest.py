@@ -8,8 +8,10 @@ from collections.abc import Iterator
 import pytest
 
 from tests.cluster import breakable, chart, deploy, kube
+from tests.cluster.archived import pods_store
 from tests.cluster.breakable import Breakable
 from tests.cluster.installation import Installation
+from tests.object_store import ObjectStore
 
 FIGURES = pytest.StashKey[list[str]]()
 
@@ -96,3 +98,9 @@ def figure(request: pytest.FixtureRequest) -> Iterator[list[str]]:
     lines: list[str] = []
     yield lines
     request.config.stash[FIGURES].extend(lines)
+
+
+@pytest.fixture(scope="module")
+def store(tool: Breakable | None) -> Iterator[ObjectStore]:
+    """An S3 server that the pods reach."""
+    yield from pods_store(tool)

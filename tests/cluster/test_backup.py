@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from tests.cluster import faults, kube
-from tests.cluster.archived import apply, ask, good_backups, pods_store, prepared, prove, wait_saved
+from tests.cluster.archived import apply, ask, good_backups, prepared, prove, wait_saved
 from tests.cluster.breakable import Breakable
 from tests.cluster.client import Ledger
 from tests.cluster.faults import assert_kept, drill
@@ -23,11 +23,6 @@ from tests.pages import ROOT, blocks
 NAMESPACE = "backup-test"
 
 pytestmark = pytest.mark.release
-
-
-@pytest.fixture(scope="module")
-def store(tool: Breakable | None) -> Iterator[ObjectStore]:
-    yield from pods_store(tool)
 
 
 @pytest.fixture(scope="module")

@@ -12,7 +12,7 @@ from sos_constructs import Resources
 import pytest
 
 from tests.cluster import kube
-from tests.cluster.archived import apply, ask, good_backups, pods_store, prove, wait_saved
+from tests.cluster.archived import apply, ask, good_backups, prove, wait_saved
 from tests.cluster.breakable import Breakable
 from tests.cluster.client import Ledger
 from tests.cluster.faults import assert_kept, wait_rollout
@@ -28,11 +28,6 @@ ROOMY = Resources(cpu_request="100m", memory_request="256Mi", memory_limit="3Gi"
 NEXT_SEGMENT = "SELECT pg_logical_emit_message(true, 'tests', ''), pg_switch_wal()"
 
 pytestmark = pytest.mark.release
-
-
-@pytest.fixture(scope="module")
-def store(tool: Breakable | None) -> Iterator[ObjectStore]:
-    yield from pods_store(tool)
 
 
 @pytest.fixture(scope="module")

@@ -16,18 +16,13 @@ from sos_constructs import Promotion
 import pytest
 
 from tests.cluster import deploy, kube
-from tests.cluster.archived import apply, good_backups, pods_store
+from tests.cluster.archived import apply, good_backups
 from tests.cluster.breakable import Breakable
 from tests.cluster.installation import Installation
 from tests.object_store import ObjectStore
 
 FIRST, SECOND, ALONE = "handover-first", "handover-second", "handover-alone"
 TWO: dict[str, Any] = {"instances": 2}
-
-
-@pytest.fixture(scope="module")
-def store(tool: Breakable | None) -> Iterator[ObjectStore]:
-    yield from pods_store(tool)
 
 
 def leader(database: Installation) -> str:

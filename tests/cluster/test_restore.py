@@ -12,7 +12,7 @@ from sos_constructs import Volume
 import pytest
 
 from tests.cluster import deploy, kube
-from tests.cluster.archived import apply, ask, pods_store, prepared, prove, wait_saved
+from tests.cluster.archived import apply, ask, prepared, prove, wait_saved
 from tests.cluster.breakable import Breakable
 from tests.cluster.installation import Installation
 from tests.object_store import ObjectStore
@@ -22,11 +22,6 @@ SOURCE = {"of": f"{NAMESPACE}/postgres"}
 COUNT = "SELECT count(*) FROM precious"
 
 pytestmark = pytest.mark.release
-
-
-@pytest.fixture(scope="module")
-def store(tool: Breakable | None) -> Iterator[ObjectStore]:
-    yield from pods_store(tool)
 
 
 @pytest.fixture(scope="module")

@@ -13,7 +13,7 @@ from sos_constructs.engines.postgres.backup.manifests import PORT
 import pytest
 
 from tests.cluster import deploy, kube, scrape
-from tests.cluster.archived import apply, ask, good_backups, pods_store
+from tests.cluster.archived import apply, ask, good_backups
 from tests.cluster.breakable import Breakable
 from tests.cluster.installation import Installation
 from tests.object_store import ObjectStore
@@ -21,11 +21,6 @@ from tests.object_store import ObjectStore
 SOURCE, STANDBY = "standby-source", "standby-test"
 FOLLOW: dict[str, Any] = {"of": f"{SOURCE}/postgres"}
 ROUNDS = 5
-
-
-@pytest.fixture(scope="module")
-def store(tool: Breakable | None) -> Iterator[ObjectStore]:
-    yield from pods_store(tool)
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from sos_constructs.engines.postgres.images import OFFICIAL
 
 from tests.patroni_contract.conftest import Members
 from tests.patroni_contract.versions import INSTALLED, VERSIONS
-from tests.postgres_live.conftest import MAJOR
+from tests.postgres_live.servers import MAJOR
 from tests.programs import ROOT
 
 

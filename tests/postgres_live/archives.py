@@ -20,7 +20,7 @@ from attrs import field, frozen
 from tests.cloud_stores import CloudStore
 from tests.object_store import PROGRAMS, ObjectStore
 from tests.ports import free_port
-from tests.postgres_live.conftest import Postgres
+from tests.postgres_live.servers import Postgres
 from tests.programs import ROOT
 from tests.waiting import until
 

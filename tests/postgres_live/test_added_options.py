@@ -11,7 +11,7 @@ from sos_constructs.engines.postgres.locale import ENCODINGS, NOT_ICU
 import pytest
 
 from tests.engines.postgres.test_hba import REFUSED, TAKEN
-from tests.postgres_live.conftest import PostgresFactory
+from tests.postgres_live.servers import PostgresFactory
 
 STRICTER = ("trust", "ident", "password", "cert", "map=", "ldapbindpasswd", "@databases", "# no", "10.0.0.0 reject", "ldap ldapprefix=b")
 """Lines that PostgreSQL reads and that are refused here, each for the reason that the error tells."""

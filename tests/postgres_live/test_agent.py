@@ -21,7 +21,7 @@ import pytest
 
 from tests.engines.postgres.example import spec
 from tests.engines.postgres.mounted import mount
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import until
 
 Mounted = Callable[..., "Cluster"]

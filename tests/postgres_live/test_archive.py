@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -21,21 +21,9 @@ import pytest
 from typer.testing import CliRunner
 
 from tests import promql
-from tests.object_store import BUCKET, LIMITED_KEY, ObjectStore, running_store
+from tests.object_store import BUCKET, LIMITED_KEY, ObjectStore
 from tests.postgres_live.archives import ALONE, LEADER, NEVER, Archive, archives, archiving, has_backups, reaches_now, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory
-
-
-@pytest.fixture(scope="module")
-def store() -> Iterator[ObjectStore]:
-    yield from running_store()
-
-
-@pytest.fixture
-def archive_of() -> Iterator[Callable[..., Archive]]:
-    with archives() as make:
-        yield make
-
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 Target = tuple[str, dict[str, str], str]
 """What a restore is asked for, how the server is told, and how many rows there are then."""

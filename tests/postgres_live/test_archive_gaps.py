@@ -3,27 +3,15 @@
 from __future__ import annotations
 
 import subprocess
-from collections.abc import Callable, Iterator
 
 import pytest
 
-from tests.object_store import ObjectStore, running_store
-from tests.postgres_live.archives import LEADER, NEVER, Archive, archives, archiving, reaches_now, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.object_store import ObjectStore
+from tests.postgres_live.archives import LEADER, NEVER, archiving, reaches_now, restored, saving, wait
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 BOTH = {"members": [LEADER, {"name": "postgres-1", "role": "replica", "state": "streaming"}]}
 LATEST = {"kind": "latest", "value": "", "backup": ""}
-
-
-@pytest.fixture(scope="module")
-def store() -> Iterator[ObjectStore]:
-    yield from running_store()
-
-
-@pytest.fixture
-def archive_of() -> Iterator[Callable[..., Archive]]:
-    with archives() as make:
-        yield make
 
 
 def segment_with(server: Postgres, table: str) -> str:

@@ -6,7 +6,7 @@ import os
 
 from tests.chaos.checker import KINDS, check
 from tests.chaos.workload import PROBE, Workload
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import until
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tests.object_store import running_store
 from tests.postgres_live.archives import archives
-from tests.postgres_live.conftest import running_servers
+from tests.postgres_live.servers import running_servers
 
 
 def test_a_failure_leaves_no_server_behind():

@@ -15,7 +15,7 @@ from tests.cloud_stores import ACCOUNT, CloudStore, azure, google, needs_librari
 from tests.object_store import PROGRAMS, answering
 from tests.ports import free_port
 from tests.postgres_live.archives import ALONE, CODE, NEVER, Archive, archives, has_backups, reaches_now, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 CLOUDS = [pytest.param(each, marks=pytest.mark.deep, id=each.__name__) for each in (google, azure)]
 

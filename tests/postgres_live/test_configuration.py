@@ -23,7 +23,7 @@ from tests.engines.postgres.example import spec
 from tests.engines.postgres.scenarios import EVERYTHING, MINIMAL
 from tests.generated import examples
 from tests.ports import free_port
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 
 def adapted(made: Spec) -> str:

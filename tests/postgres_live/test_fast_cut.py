@@ -12,7 +12,7 @@ from sos_constructs.engines.postgres.agent.psql import Psql
 import pytest
 from attrs import frozen
 
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import until
 
 

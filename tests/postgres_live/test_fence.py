@@ -19,7 +19,7 @@ from attrs import evolve
 
 from tests.engines.postgres.example import spec
 from tests.ports import free_port
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import PATIENCE, until
 
 PRIMARY, ALONE = Status("primary", True, False), Status("replica", True, False)

@@ -12,23 +12,9 @@ from typing import Any
 from sos_constructs.engines.postgres.backup.agent import wal
 from sos_constructs.engines.postgres.backup.agent.records import Reader
 
-import pytest
-
-from tests.object_store import ObjectStore, running_store
-from tests.postgres_live.archives import Archive, archives, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory
-
-
-@pytest.fixture(scope="module")
-def store() -> Iterator[ObjectStore]:
-    yield from running_store()
-
-
-@pytest.fixture
-def archive_of() -> Iterator[Callable[..., Archive]]:
-    with archives() as make:
-        yield make
-
+from tests.object_store import ObjectStore
+from tests.postgres_live.archives import Archive, restored, saving, wait
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 WORK = """
 CREATE TABLE t AS SELECT n, repeat('x', 1500) AS text FROM generate_series(1, 20000) AS n;

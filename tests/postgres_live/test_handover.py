@@ -15,8 +15,8 @@ from sos_constructs.engines.postgres.agent.steps.standby import END
 import pytest
 
 from tests.object_store import ObjectStore, running_store
-from tests.postgres_live.archives import ALONE, NEVER, Archive, archives, restored, saving, wait
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.archives import ALONE, NEVER, Archive, restored, saving, wait
+from tests.postgres_live.servers import Postgres, PostgresFactory
 
 STANDBY: dict[str, Any] = {"members": [{"name": "postgres-0", "role": "standby_leader", "state": "running"}]}
 FOLLOW = {"target": {"kind": "follow", "value": "", "backup": ""}}
@@ -29,12 +29,6 @@ pytestmark = pytest.mark.deep
 def store() -> Iterator[ObjectStore]:
     """One for each test: all servers are copies of one, and an archive of another test would fit."""
     yield from running_store()
-
-
-@pytest.fixture
-def archive_of() -> Iterator[Callable[..., Archive]]:
-    with archives() as make:
-        yield make
 
 
 def demote(server: Postgres, archive: Archive, mode: str) -> str:

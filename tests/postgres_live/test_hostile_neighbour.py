@@ -19,7 +19,7 @@ import psycopg
 import pytest
 
 from tests.engines.postgres.example import queries
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.postgres_live.test_agent import HBA, Cluster
 from tests.waiting import until
 

@@ -25,7 +25,7 @@ from sos_constructs.engines.postgres.pooler.ini import LOOKUP, ONLY_PRIMARY
 import pytest
 
 from tests import commands
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.postgres_live.test_agent import HBA, Cluster
 from tests.programs import ROOT
 

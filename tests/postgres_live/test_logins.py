@@ -9,7 +9,7 @@ from sos_constructs.engines.postgres.databases import Database
 import psycopg
 import pytest
 
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.postgres_live.test_agent import HBA, Cluster
 
 FIRST, SECOND, THIRD, FOURTH = (f"one_20261123{hour}00" for hour in ("10", "11", "12", "13"))

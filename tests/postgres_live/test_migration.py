@@ -16,7 +16,7 @@ import psycopg
 import pytest
 
 from tests.commands import blocks
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.postgres_live.test_agent import HBA, Cluster
 from tests.programs import ROOT
 from tests.waiting import until

@@ -44,7 +44,7 @@ from tests import programs
 from tests.engines.postgres.mounted import mount_certificate
 from tests.engines.postgres.pooler.example import pooled
 from tests.ports import free_port
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import until
 
 for each in ("_strptime", "encodings.ascii", "encodings.idna"):

@@ -17,7 +17,7 @@ from attrs import frozen
 
 from tests import programs
 from tests.engines.postgres.pooler.example import pooled
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import until
 
 PASSWORD = "canary-0123456789"

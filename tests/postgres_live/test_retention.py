@@ -5,21 +5,15 @@ from __future__ import annotations
 import json
 import os
 import subprocess
-from collections.abc import Iterator
 from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
 
-from tests.object_store import PROGRAMS, ObjectStore, running_store
+from tests.object_store import PROGRAMS, ObjectStore
 from tests.postgres_live.archives import CODE
 
 DAYS = 3
-
-
-@pytest.fixture(scope="module")
-def store() -> Iterator[ObjectStore]:
-    yield from running_store()
 
 
 @pytest.mark.parametrize(

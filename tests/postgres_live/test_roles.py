@@ -17,7 +17,7 @@ import pytest
 
 from tests.engines.postgres.example import spec
 from tests.engines.postgres.mounted import mount_config
-from tests.postgres_live.conftest import Postgres, PostgresFactory
+from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.postgres_live.test_agent import HBA, Cluster
 
 SHOP = Database(name="shop", owner="shop_app")

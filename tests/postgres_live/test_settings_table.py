@@ -8,7 +8,7 @@ from sos_constructs.engines.postgres.settings import catalogue
 
 import pytest
 
-from tests.postgres_live.conftest import Postgres
+from tests.postgres_live.servers import Postgres
 
 ROWS = """
 SELECT name, context, vartype, coalesce(unit, ''), coalesce(min_val, ''), coalesce(max_val, ''), coalesce(array_to_string(enumvals, ','), '')

@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:608b92a79dc1598fb426cadd002f574e3225cc83415a1bc587ca4c2a44cde552
+              value: sha256:9313220594a944da8f3681c85ce240f1b4a9e57774b36d54f1a6516a8985a9e7
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-608b92a79d
+            name: postgres-archive-9313220594
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
+from pathlib import Path
+from unittest.mock import Mock
 
 from sos_constructs.engines.postgres.backup.agent import wal
+from sos_constructs.engines.postgres.backup.agent.backup_info import Backup
 from sos_constructs.engines.postgres.backup.agent.chain import Chain
+from sos_constructs.engines.postgres.backup.agent.finding import Segments
 from sos_constructs.engines.postgres.backup.agent.restoring import loss
-from sos_constructs.engines.postgres.backup.agent.store import Backup
+from sos_constructs.engines.postgres.backup.agent.store import Store
 
 import pytest
 
@@ -68,3 +72,21 @@ def test_when_a_restore_of_everything_would_end_early(whole: list[int], unfinish
     """The backup ends in segment 5."""
     names, begun = ([wal.name(1, number) for number in numbers] for numbers in ([3, 4, 5, *whole], unfinished))
     assert bool(loss([BACKUP], Chain(names, begun, max(names + begun), {}), saved)) is lost
+
+
+def test_without_a_history_file_only_segments_that_are_there_are_searched():
+    store = Mock(content=Mock(return_value=b""))
+    segments = Segments(store, chain("1.3 1.4 1.5 2.6 2.7"), [BACKUP])
+    assert not list(segments.commits(0))
+    assert {call.args[0] for call in store.content.call_args_list} == {wal.name(2, 6), wal.name(2, 7)}
+    assert segments.missing == ["00000002.history"]
+
+
+@pytest.mark.parametrize("questions", [0, 1, 2])
+def test_a_segment_is_found_whenever_it_becomes_whole(questions: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    """The unfinished one is deleted then. PostgreSQL would take "not there" for the end of the log."""
+    forms = iter(["unfinished"] * questions)
+    for form in ("whole", "unfinished"):
+        monkeypatch.setattr(Store, f"_fetch_{form}", lambda _store, _name, to, form=form: next(forms, "whole") == form and to.write_text(form))
+    Store(Mock(), "server").fetch(wal.name(1, 3), tmp_path / "segment")
+    assert (tmp_path / "segment").read_text() == ("unfinished" if questions == 2 else "whole")

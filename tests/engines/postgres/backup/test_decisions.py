@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from sos_constructs.engines.postgres.backup.agent.backup_info import Backup
 from sos_constructs.engines.postgres.backup.agent.backups import Plan, chosen, is_due, kept
 from sos_constructs.engines.postgres.backup.agent.restoring import Impossible, NotYet, Target, choose
-from sos_constructs.engines.postgres.backup.agent.store import Backup
 
 import pytest
 

@@ -7,8 +7,9 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, cast
 
+from sos_constructs.engines.postgres.backup.agent.backup_info import Backup
 from sos_constructs.engines.postgres.backup.agent.restoring import TRIES, Impossible, Source, Target, begun, restore
-from sos_constructs.engines.postgres.backup.agent.store import Backup, Store
+from sos_constructs.engines.postgres.backup.agent.store import Store
 
 import pytest
 

@@ -6,9 +6,10 @@ from pathlib import Path
 from typing import Any, cast
 
 from sos_constructs.engines.postgres.backup.agent import wal
+from sos_constructs.engines.postgres.backup.agent.backup_info import Backup
 from sos_constructs.engines.postgres.backup.agent.database import Database, State
 from sos_constructs.engines.postgres.backup.agent.shipping import Shipping
-from sos_constructs.engines.postgres.backup.agent.store import Backup, Store
+from sos_constructs.engines.postgres.backup.agent.store import Store
 
 FIRST, GIVEN_UP, CURRENT = (wal.name(1, number) for number in (1, 2, 3))
 BACKUP = Backup("20260503T010000", True, 1000, 1010, FIRST, FIRST, "0/1000100", 1, 600, 15)

@@ -14,9 +14,10 @@ from typing import Any
 from sos_constructs.runtime.log import KnownError, log, words
 
 from . import cron
+from .backup_info import Backup
 from .chain import Chain
 from .database import Database
-from .store import Backup, Store
+from .store import Store
 
 ASKED = "asked.json"
 """When a backup was last asked for, and why: by ``sosctl backup now``, or by a primary that misses WAL."""

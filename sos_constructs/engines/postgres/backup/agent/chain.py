@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from itertools import takewhile
 
 from . import wal
-from .store import Backup, Store
+from .backup_info import Backup
+from .store import Store
 
 
 @dataclass(frozen=True)
@@ -46,7 +47,11 @@ class Chain:
         """Those of them that are not there. No restore gets past the first one."""
         if not self.left and _timeline(backup.begin_wal) < self.timeline:
             return [f"{self.timeline:08X}.history"]
-        return [name for name in self.after(backup) if name not in self.whole and name != self.newest]
+        return [name for name in self.after(backup) if not self.has(name)]
+
+    def has(self, segment: str) -> bool:
+        """Whether it is whole, or the last one."""
+        return segment in self.whole or segment == self.newest
 
     def fault(self, backup: Backup) -> str:
         """Why the backup cannot be restored. Empty when it can, and while its last segments may still arrive."""

@@ -9,9 +9,10 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 from . import wal
+from .backup_info import Backup
 from .chain import Chain
 from .records import Commit, File, Reader
-from .store import Backup, Store
+from .store import Store
 from .tables import Table, Tables
 
 
@@ -81,7 +82,7 @@ class Segments:
     """The WAL of an archive, in its order, over all timelines."""
 
     def __init__(self, store: Store, chain: Chain, backups: Sequence[Backup]) -> None:
-        self._store = store
+        self._store, self._has = store, chain.has
         self._names = chain.after(backups[0]) if backups else []
         self.missing = chain.missing(backups[0]) if backups else []
 
@@ -96,7 +97,7 @@ class Segments:
                 high = middle
         reader = Reader()
         for name in self._names[max(0, low - 1) :]:
-            if name in self.missing:
+            if not self._has(name):
                 reader = Reader()
             else:
                 yield from reader.read(self._store.content(name))
@@ -104,7 +105,7 @@ class Segments:
     def _begins(self, number: int) -> float:
         """When the first transaction of a segment was committed, or of the next one that has any."""
         for name in self._names[number:]:
-            if name not in self.missing:
+            if self._has(name):
                 for commit in Reader().read(self._store.content(name)):
                     return commit.seconds
         return float("inf")

@@ -17,10 +17,11 @@ from sos_constructs.runtime.files import write_whole
 from sos_constructs.runtime.log import KnownError, log
 
 from . import wal
+from .backup_info import Backup
 from .chain import Chain
 from .place import Place
 from .shipping import AT_ONCE, LATEST
-from .store import Backup, Store
+from .store import Store
 
 TRIES = 2
 """Restores to one target. PostgreSQL ends when it cannot reach it, and Patroni would begin again for ever, with a whole download each time."""

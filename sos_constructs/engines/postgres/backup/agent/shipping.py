@@ -16,8 +16,9 @@ from pathlib import Path
 from sos_constructs.runtime.log import KnownError, log
 
 from . import wal
+from .backup_info import Backup
 from .database import Database, State
-from .store import Backup, Store
+from .store import Store
 
 AT_ONCE = 4
 """Segments that are sent at the same time. PostgreSQL asks for one after the other; those behind it are ready before it asks."""

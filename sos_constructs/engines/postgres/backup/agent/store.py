@@ -17,13 +17,12 @@ import tempfile
 import threading
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
-from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
 from . import wal
 from .azure_blob import AzureBlob
+from .backup_info import Backup, described
 from .gcs import Gcs
 from .place import Away, Place, Stat, StoreError, surroundings
 from .s3 import S3
@@ -40,24 +39,6 @@ _KINDS: Mapping[str, type[S3 | Gcs | AzureBlob | Volume]] = {"aws-s3": S3, "azur
 
 class Missing(StoreError):
     """The store answers, and has no such object."""
-
-
-@dataclass(frozen=True)
-class Backup:
-    """One base backup, as Barman describes it."""
-
-    id: str
-    done: bool
-    begin: float
-    end: float
-    begin_wal: str
-    end_wal: str
-    end_lsn: str
-    timeline: int
-    size: int
-    version: int
-    error: str = ""
-    segment_size: int = wal.SEGMENT
 
 
 def place(declared: Mapping[str, Any], credentials: Path) -> Place:
@@ -87,17 +68,25 @@ class Store:
 
         :raises Missing: when there is none of this name.
         """
+        part = to.with_name(f"{to.name}.part")
+        # Once more at the end: the primary may have replaced the unfinished segment by the whole one meanwhile.
+        if not (self._fetch_whole(name, part) or (wal.parse(name) and (self._fetch_unfinished(name, part) or self._fetch_whole(name, part)))):
+            raise Missing(f"no {name} in the store")
+        part.replace(to)
+
+    def _fetch_whole(self, name: str, to: Path) -> bool:
         from barman.clients.cloud_walrestore import CloudWalDownloader
 
-        part = to.with_name(f"{to.name}.part")
-        with self._said("fetch"):
-            try:
-                CloudWalDownloader(self._cloud(), self.server).download_wal(name, str(part), no_partial=True)
-            except SystemExit:  # Barman's way to say that it is not there
-                if wal.parse(name) is None:
-                    raise Missing(f"no {name} in the store") from None
-                part.write_bytes(self._read(f"{UNFINISHED}/{name}", COMPRESSION))
-        part.replace(to)
+        with self._said("fetch"), suppress(SystemExit):  # Barman's way to say that it is not there
+            CloudWalDownloader(self._cloud(), self.server).download_wal(name, str(to), no_partial=True)
+            return True
+        return False
+
+    def _fetch_unfinished(self, name: str, to: Path) -> bool:
+        with self._said("fetch"), suppress(Missing):
+            to.write_bytes(self._read(f"{UNFINISHED}/{name}", COMPRESSION))
+            return True
+        return False
 
     def grown(self, name: str) -> str:
         """Another text each time that the unfinished segment has grown.
@@ -187,7 +176,7 @@ class Store:
                 info = BackupInfo(id)
                 info.load(file_object=io.BytesIO(text))
                 found[id] = info
-        return sorted((_backup(id, info) for id, info in found.items()), key=lambda each: (each.begin_wal[8:], each.id))
+        return sorted((described(id, info) for id, info in found.items()), key=lambda each: (each.begin_wal[8:], each.id))
 
     def has_files(self, backup: str) -> bool:
         """Whether there is the base backup itself, and not only its description."""
@@ -274,27 +263,3 @@ class Store:
         except Exception as error:  # noqa: BLE001  # the libraries have no common class for their errors
             kind = Away if self.place.is_away(error) else StoreError
             raise kind(f"{doing}: {type(error).__name__}: {str(error)[:300]}") from None
-
-
-def _backup(id: str, info: Any) -> Backup:
-    done = info.status == "DONE"
-    return Backup(
-        id=id,
-        done=done,
-        begin=_seconds(info.begin_time),
-        end=_seconds(info.end_time),
-        begin_wal=info.begin_wal or "",
-        end_wal=info.end_wal or "",
-        end_lsn=info.end_xlog or "0/0",
-        timeline=int(info.timeline or 0),
-        size=int(info.cluster_size or info.size or 0),
-        version=int(info.version or 0) // 10000,
-        error="" if done else str(info.error or info.status),
-        segment_size=int(info.xlog_segment_size or wal.SEGMENT),
-    )
-
-
-def _seconds(moment: datetime | None) -> float:
-    if moment is None:
-        return 0.0
-    return (moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc)).timestamp()  # as in the rest of the agents
