@@ -90,6 +90,7 @@ nav:
       - explanation/fast-failover.md
       - explanation/redis-failover.md
       - explanation/agent.md
+      - upstream/patroni.md
       - explanation/why-no-operator.md
       - explanation/architecture.md
       - explanation/deviations.md

@@ -22,10 +22,11 @@ import time
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 ROOT = Path(__file__).resolve().parent.parent
 PAGE = ROOT / "docs" / "explanation" / "benchmarks.md"
-GOAL = 1.15
-"""Start-up of the reference app over that of an empty one, at most."""
+GOALS = "at most 1.15 for the import, and 1.5 for main.py"
 ENVIRONMENTS = (1, 10, 100)
 
 EMPTY_APP = "import cdk8s; app = cdk8s.App(); cdk8s.Chart(app, 'empty'); app.synth()"
@@ -68,6 +69,18 @@ print(json.dumps({{"objects": {count}, "build": built - began, "synth": time.per
 """
 """The least that anyone pays who writes a manifest in Python."""
 
+SAME_OBJECTS_APP = """
+import json, sys
+import cdk8s
+app = cdk8s.App()
+chart = cdk8s.Chart(app, "same")
+for number, manifest in enumerate(json.load(open(sys.argv[1]))):
+    made = cdk8s.ApiObject(chart, str(number), api_version=manifest.pop("apiVersion"), kind=manifest.pop("kind"), metadata=manifest.pop("metadata"))
+    made.add_json_patch(*(cdk8s.JsonPatch.add(f"/{key}", value) for key, value in manifest.items()))
+app.synth()
+"""
+"""The part of main.py that is cdk8s's own work: it is given the finished objects."""
+
 NEW_PAGE = """# Benchmarks
 
 Made by `make bench`; figures of one machine, for comparison and not as a promise.
@@ -95,9 +108,16 @@ def node() -> str:
 
 def startup(rounds: int) -> str:
     """Rounds of an empty app, the same with our constructs imported, and main.py, one after the other, so that a busy machine slows all."""
-    apps = {"empty cdk8s app": ["-c", EMPTY_APP], "the same, our constructs imported": ["-c", IMPORTING_APP], "main.py": ["main.py"]}
-    seconds: dict[str, list[float]] = {name: [] for name in apps}
     with tempfile.TemporaryDirectory() as output:
+        finished = Path(output, "objects.json")
+        finished.write_text(json.dumps([each for file in sorted(ROOT.glob("dist/*.yaml")) for each in yaml.safe_load_all(file.read_text("utf-8"))]))
+        apps = {
+            "empty cdk8s app": ["-c", EMPTY_APP],
+            "the same, our constructs imported": ["-c", IMPORTING_APP],
+            "cdk8s alone, given the objects of main.py": ["-c", SAME_OBJECTS_APP, str(finished)],
+            "main.py": ["main.py"],
+        }
+        seconds: dict[str, list[float]] = {name: [] for name in apps}
         for _ in range(rounds + 1):
             for name, command in apps.items():
                 seconds[name].append(run_python(command, output)[0])
@@ -110,7 +130,7 @@ def startup(rounds: int) -> str:
             f"| {name} | {min(measured):.3f} s | {statistics.median(measured):.3f} s | {min(measured) / min(empty):.2f} "
             f"| {statistics.median(ratios):.2f} ({min(ratios):.2f} to {max(ratios):.2f}) |"
         )
-    return "\n".join([*rows, "", f"{rounds} rounds; goal: at most {GOAL}."])
+    return "\n".join([*rows, "", f"{rounds} rounds; goals: {GOALS}."])
 
 
 def objects() -> str:
@@ -213,6 +233,7 @@ TITLES = {
     "chaos-fast": "Chaos, fast failover",
     "chaos-control": "Chaos, control without synchronous replication",
     "worth": "What the agent adds to Patroni",
+    "endpoints": "Labels or an EndpointSlice",
     "redis": "Faults of Redis",
     "backup": "Cost of backups",
     "store": "Failover and the store",
@@ -230,6 +251,7 @@ def main() -> None:
     parser.add_argument("--worth", action="store_true", help="measure what the agent adds to Patroni, with and without it, and nothing else")
     parser.add_argument("--backup", action="store_true", help="measure the archive, and nothing else; needs what make test-tools brings")
     parser.add_argument("--store", action="store_true", help="measure failovers with and without an archive, on the current breakable cluster")
+    parser.add_argument("--endpoints", action="store_true", help="move a Service by labels and by an EndpointSlice, on the current breakable cluster")
     parser.add_argument("--rounds", type=int, default=3, help="of every fault, killed source or pgbench, which takes at least 5 (default: %(default)s)")
     parser.add_argument("--only", default="", help="regular expression: only these faults, or steps of --backup")
     parser.add_argument("--pgbench", action="store_true", help="compare the settings with PostgreSQL's own and the requirement's, and measure nothing else")
@@ -240,41 +262,39 @@ def main() -> None:
     sys.path.insert(0, str(ROOT))
     if arguments.cluster:
         publish("cluster", command, cluster(arguments.rounds, arguments.only))
-        return
-    if arguments.redis:
+    elif arguments.redis:
         from tools import redis_bench
 
         rows, note = redis_bench.measure(arguments.rounds, arguments.only)
         publish("redis", command, "\n".join([*kept_rows("redis", rows), "", note]))
-        return
-    if arguments.worth:
+    elif arguments.worth:
         from tools import worth_bench
 
         rows, note = worth_bench.measure(arguments.rounds, arguments.only)
         publish("worth", command, "\n".join([*kept_rows("worth", rows), "", note]))
-        return
-    if arguments.backup:
+    elif arguments.backup:
         from tools import backup_bench
 
         publish("backup", command, "\n".join(kept_rows("backup", backup_bench.measure(arguments.rounds, arguments.only))))
-        return
-    if arguments.store:
+    elif arguments.store:
         from tools import store_bench
 
         publish("store", command, store_bench.measure(arguments.rounds))
-        return
-    if arguments.pgbench:
+    elif arguments.endpoints:
+        from tools import endpoints_bench
+
+        publish("endpoints", command, endpoints_bench.measure(arguments.rounds))
+    elif arguments.pgbench:
         from tools import settings_bench
 
         publish("settings", command, settings_bench.measure(max(arguments.rounds, 5), arguments.seconds, arguments.scale))
-        return
-    from tools import sosctl_bench
+    else:
+        from tools import sosctl_bench
 
-    publish("sosctl", command, sosctl_bench.measure(min(arguments.start_ups, 5)))
-    if arguments.sosctl:
-        return
-    publish("startup", command, startup(arguments.start_ups))
-    publish("objects", command, objects())
+        publish("sosctl", command, sosctl_bench.measure(min(arguments.start_ups, 5)))
+        if not arguments.sosctl:
+            publish("startup", command, startup(arguments.start_ups))
+            publish("objects", command, objects())
 
 
 if __name__ == "__main__":

@@ -83,9 +83,14 @@ def version(request: pytest.FixtureRequest) -> str:
 
 
 @pytest.fixture
-def members(version: str, tmp_path: Path) -> Iterator[Members]:
+def folder(version: str) -> str:
+    """What Python finds that Patroni in."""
+    return path_of(version)
+
+
+@pytest.fixture
+def members(version: str, folder: str, tmp_path: Path) -> Iterator[Members]:
     """Nobody has joined yet."""
-    folder = path_of(version)
     api = ApiServer()
     access = {
         "current-context": "kind-kind",
