@@ -25,12 +25,12 @@ BUILDERS = {
     "sos_constructs/engines/postgres": (POSTGRES, "configmaps contents monitoring network rbac services statefulset storage tls"),
     "sos_constructs/engines/redis": (REDIS, "configmaps contents monitoring network rbac services statefulset storage tls"),
     "sos_constructs/kube": (
-        f"{REDIS} {KUBE} {POSTGRES}",
+        f"{KUBE} {REDIS} {POSTGRES}",
         "claims clients containers dns egress network objects parts pods resources scheduling services tls",
     ),
 }
 """Folder → the tests that must notice a fault, the fastest first, and the modules that build manifests."""
-RULES = [f"tests/policy/test_{name}.py" for name in ("wiring", "rules", "pod_security", "schemas")]
+RULES = [f"tests/policy/test_{name}.py" for name in ("wiring", "programs", "rules", "pod_security", "schemas")]
 GOAL = 95
 """Per cent of the faults that must be noticed."""
 SECONDS = 600

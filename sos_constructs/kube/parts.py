@@ -15,7 +15,7 @@ from typing import Any
 from sos_constructs.core import object_names
 from sos_constructs.core.errors import InvalidOption, did_you_mean
 
-Shape = Callable[[str, object], None]
+Shape = Callable[[str, object], object]
 
 ANNOTATION_BYTES = 256 * 1024
 """All annotations of one object together (Kubernetes, "Annotations")."""

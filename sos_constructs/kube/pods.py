@@ -106,10 +106,6 @@ def _pull_secret(option: str, value: object) -> None:
     if isinstance(value, str):
         object_names.dns_subdomain(option, value)
     elif isinstance(value, Mapping):
-        fields({"name": _name}, required=("name",))(option, value)
+        fields({"name": object_names.dns_subdomain}, required=("name",))(option, value)
     else:
         raise InvalidOption(option, value, "must be the name of a Secret, for instance 'registry'")
-
-
-def _name(option: str, value: object) -> None:
-    object_names.dns_subdomain(option, value)

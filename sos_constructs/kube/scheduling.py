@@ -6,6 +6,7 @@ Source: Kubernetes API reference, Pod v1 core, and the API server's own validati
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from sos_constructs.core import object_names
 from sos_constructs.core.errors import InvalidOption
@@ -49,19 +50,23 @@ def _requirement(*operators: str) -> Shape:
             raise InvalidOption(f"{option}.values", values, f"must have at least one value with operator {operator!r}")
         if operator in _EXISTS and values:
             raise InvalidOption(f"{option}.values", values, f"must be left out with operator {operator!r}")
-        if operator in _COMPARED and (len(values) != 1 or not values[0].lstrip("-").isdigit()):
-            raise InvalidOption(f"{option}.values", values, f"must be one whole number, as text, with operator {operator!r}")
+        if operator in _COMPARED and (len(values) != 1 or not values[0].isdigit()):
+            raise InvalidOption(f"{option}.values", values, f"must be one whole number from 0 on, as text, with operator {operator!r}")
+        for each in values:
+            labels(f"{option}.values", {value["key"]: each})
 
     return check
 
 
-def _namespace(option: str, value: object) -> None:
-    object_names.dns_label(option, value)
+def _one_node(option: str, value: Any) -> None:
+    items(object_names.dns_subdomain, least=1)(option, value)
+    if len(value) > 1:
+        raise InvalidOption(option, value, "must name one node; for several, use matchExpressions with the label kubernetes.io/hostname")
 
 
 LABEL_SELECTOR = fields({"matchExpressions": items(_requirement(*_IN, *_EXISTS)), "matchLabels": labels})
 
-_NODE_NAME = fields({"key": one_of("metadata.name"), "operator": one_of(*_IN), "values": items(any_text, least=1)}, required=("key", "operator", "values"))
+_NODE_NAME = fields({"key": one_of("metadata.name"), "operator": one_of(*_IN), "values": _one_node}, required=("key", "operator", "values"))
 _NODE_TERM = fields({"matchExpressions": items(_requirement(*_IN, *_EXISTS, *_COMPARED)), "matchFields": items(_NODE_NAME)})
 _POD_TERM = fields(
     {
@@ -69,20 +74,31 @@ _POD_TERM = fields(
         "matchLabelKeys": items(label_key),
         "mismatchLabelKeys": items(label_key),
         "namespaceSelector": LABEL_SELECTOR,
-        "namespaces": items(_namespace),
+        "namespaces": items(object_names.dns_label),
         "topologyKey": label_key,
     },
     required=("topologyKey",),
 )
 _WEIGHT = number(1, 100)
-_POD_AFFINITY = fields(
-    {
-        "preferredDuringSchedulingIgnoredDuringExecution": items(
-            fields({"podAffinityTerm": _POD_TERM, "weight": _WEIGHT}, required=("podAffinityTerm", "weight")),
-        ),
-        "requiredDuringSchedulingIgnoredDuringExecution": items(_POD_TERM),
-    }
-)
+
+
+def _pod_affinity(*, has_selector: bool) -> Shape:
+    """Terms about other pods.
+
+    :param has_selector: the library adds ``labelSelector`` to a term that has none.
+    """
+
+    def term(option: str, value: Any) -> None:
+        _POD_TERM(option, value)
+        same, other = value.get("matchLabelKeys", ()), value.get("mismatchLabelKeys", ())
+        if (same or other) and not has_selector and "labelSelector" not in value:
+            raise InvalidOption(option, value, "must have a labelSelector, to which the label keys are added")
+        if set(same) & set(other):
+            raise InvalidOption(f"{option}.mismatchLabelKeys", other, "must have no key that matchLabelKeys has")
+
+    preferred = fields({"podAffinityTerm": term, "weight": _WEIGHT}, required=("podAffinityTerm", "weight"))
+    return fields({"preferredDuringSchedulingIgnoredDuringExecution": items(preferred), "requiredDuringSchedulingIgnoredDuringExecution": items(term)})
+
 
 affinity = fields(
     {
@@ -94,8 +110,8 @@ affinity = fields(
                 "requiredDuringSchedulingIgnoredDuringExecution": fields({"nodeSelectorTerms": items(_NODE_TERM, least=1)}, required=("nodeSelectorTerms",)),
             }
         ),
-        "podAffinity": _POD_AFFINITY,
-        "podAntiAffinity": _POD_AFFINITY,
+        "podAffinity": _pod_affinity(has_selector=False),
+        "podAntiAffinity": _pod_affinity(has_selector=True),
     }
 )
 """A pod's ``affinity``."""
