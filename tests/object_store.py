@@ -168,6 +168,10 @@ class ObjectStore:
         yield
         self._do(f"key, _, body = open({str(aside)!r}, 'rb').read().partition(b'\\n')", "s3.put_object(Bucket=bucket, Key=key.decode(), Body=body)")
 
+    def put(self, key: str, text: str) -> None:
+        """Write an object."""
+        self._do(f"s3.put_object(Bucket=bucket, Key={key!r}, Body={text!r})")
+
     def allow(self, policy: Mapping[str, Any]) -> None:
         """Give the limited user these rights, as a bucket's policy."""
         statements = [each | {"Principal": {"AWS": ["arn:aws:iam::000000000000:user/limited"]}} for each in policy["Statement"]]

@@ -231,6 +231,7 @@ TITLES = {
     "chaos": "Chaos",
     "chaos-strict": "Chaos, strict",
     "chaos-fast": "Chaos, fast failover",
+    "chaos-archived": "Chaos, with a store that fails",
     "chaos-control": "Chaos, control without synchronous replication",
     "worth": "What the agent adds to Patroni",
     "endpoints": "Labels or an EndpointSlice",

@@ -18,7 +18,8 @@ from tests.cluster.client import Ledger
 from tests.cluster.faults import assert_kept, wait_rollout
 from tests.cluster.installation import Installation
 from tests.cluster.small_volumes import small_volumes
-from tests.object_store import NEXT_KEY, SECRET, ObjectStore
+from tests.object_store import BUCKET, NEXT_KEY, SECRET, ObjectStore
+from tests.programs import ROOT
 
 NAMESPACE = "backup-changes"
 MIB = 2048
@@ -99,6 +100,33 @@ def test_wal_never_fills_the_volume(database: Installation, store: ObjectStore, 
             time.sleep(0.5)
     assert database.server_started(primary) == started
     assert good_backups(database)[0]["gap"], "WAL was given up"
+
+
+def test_nothing_is_written_into_the_archive_of_another_database(database: Installation, store: ObjectStore, figure: list[str]) -> None:
+    """Each cluster has a folder of its own. Two claim one only after its identity was copied, as with a restored etcd."""
+    primary = switch(database, store, on=True)
+    taken = ask(database, "list")["archive"].replace(f"s3://{BUCKET}/postgres/", "taken/")
+    store.put(f"{taken}/claim.json", json.dumps({"system": "1", "seconds": 0}))
+    with writing(database, "a folder that another database has claimed", figure):
+        apply(NAMESPACE, store, folder="taken", resources=ROOMY)
+        kube.arrives(NAMESPACE, "it is told", lambda: "belongs to the database 1," in kube.kubectl("logs", "-n", NAMESPACE, primary, "-c", "archive"))
+        database.sql(primary, NEXT_SEGMENT)
+        kube.poll("the segment is refused", lambda: database.sql(primary, "SELECT last_failed_time > last_archived_time FROM pg_stat_archiver") == [["t"]])
+        kube.arrives(NAMESPACE, "that folder is listed", lambda: taken in ask(database, "list")["archive"])
+        there = ask(database, "list")
+        assert not there["backups"]
+        assert not there["latest"]
+        apply(NAMESPACE, store, resources=ROOMY)
+        kube.hurry(NAMESPACE)
+
+
+def test_retention_over_nine_days(database: Installation, store: ObjectStore) -> None:
+    """With the image's Barman. Three days are promised, and the backup at their beginning cannot be restored."""
+    primary, place = switch(database, store, on=True), json.dumps({**store.place, "folder": "tests/old"})
+    program = (ROOT / "tests/postgres_live/old_backups.py").read_text()
+    said = database.exec(primary, "sh", "-c", 'python3 -c "$0" "$SOS_CREDENTIALS_DIR" "$1" 3 dfkDDNDDD 0', program, place, container="archive", seconds=200)
+    days_of_backups, days_of_wal = json.loads(said)
+    assert days_of_backups == days_of_wal == [4, 5, 6, 7, 8]
 
 
 def test_another_store(database: Installation, store: ObjectStore, figure: list[str]) -> None:

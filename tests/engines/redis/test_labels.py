@@ -98,6 +98,16 @@ def test_a_primary_that_hands_over_leaves_the_label_to_its_successor(folders: Fo
     assert api.roles == {"r0": "primary", "r1": "replica"}
 
 
+def test_so_does_one_that_is_moved_by_hand(folders: Folders):
+    own, api = Own(Pod("redis-0", "test", A), folders), Api(r0="primary", r1="replica")
+    labels = Labels(own, lambda: api, 8009)  # type: ignore[arg-type, return-value]
+    for pauses, role in ((True, "replica"), (False, "primary")):
+        own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True, pauses=pauses), Word(A, 1)))
+        own.changed.set()
+        labels.look()
+        assert api.roles["r0"] == role
+
+
 def test_a_call_that_fails_is_made_again_at_once(folders: Folders):
     """The API server often fails together with the primary's node."""
 

@@ -91,8 +91,9 @@ class Own:
 
     @property
     def gives_way(self) -> bool:
-        """Whether this member, if it still leads, leaves the label to its successor."""
-        return time.monotonic() < self.gives_way_until
+        """Whether this member, if it still leads, leaves the label to its successor: also in a handover that a person has asked for."""
+        server = self.view.own.server
+        return time.monotonic() < self.gives_way_until or (server is not None and server.pauses)
 
     def _see(self, known: Word | None) -> View:
         server = self._own_server()
