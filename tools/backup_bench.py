@@ -19,6 +19,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from sos_constructs.engines.postgres.backup.manifests import FOLLOW_INTERVAL
+
 from tests.object_store import BUCKET, ENVIRONMENT, PROGRAMS, ObjectStore, running_store
 from tests.postgres_live.archives import Archive, archives, restored, saving, wait
 from tests.postgres_live.servers import Postgres, PostgresFactory, running_servers
@@ -156,7 +158,7 @@ def followed(make: PostgresFactory, store: ObjectStore, archive_of: Callable[...
     follower = make()
     back = archive_of(follower)
     back.declare(store, cluster={}, identity="new", restore={"server": "followed", "target": {"kind": "follow", "value": "", "backup": ""}})
-    restored(back, follower, follows=True)
+    restored(back, follower, follows=True, settings={"wal_retrieve_retry_interval": FOLLOW_INTERVAL})
     wait(lambda: follower.psql("SELECT count(*) FROM pg_class WHERE relname = 't'") == "1", back)
 
     process, lags = archive.processes[-1].pid, list[float]()

@@ -194,7 +194,7 @@ def _defaults(spec: Spec, max_connections: int) -> dict[str, list[Setting]]:
 def _retry_interval(follows: bool) -> Setting:
     name = "wal_retrieve_retry_interval"
     if follows:
-        return Setting(name, "5s", "PostgreSQL's default: how often a standby cluster asks the store for more")
+        return Setting(name, backup.FOLLOW_INTERVAL, "how often a standby cluster asks the store for more")
     return Setting(name, "500ms", "commits wait for a standby: it asks a restarted primary again after half a second, not after 5 s")
 
 

@@ -263,7 +263,7 @@ data:
     max_slot_wal_keep_size = 10GB  # 20 % of the volume: a dead standby's slot must not fill the disk
     wal_sender_timeout = 5s  # a silent standby is noticed at once and not after 60 s, so commits go on (CloudNativePG)
     wal_receiver_timeout = 5s  # the same seen from the standby (CloudNativePG)
-    wal_retrieve_retry_interval = 5s  # PostgreSQL's default: how often a standby cluster asks the store for more
+    wal_retrieve_retry_interval = 3s  # how often a standby cluster asks the store for more
     hot_standby_feedback = on  # long reads on postgres-readonly-service are not cancelled by vacuum; costs bloat while they run
 
     # Queries
@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:9313220594a944da8f3681c85ce240f1b4a9e57774b36d54f1a6516a8985a9e7
+              value: sha256:74c4314c648317c030f100ae4029f7d82d89cfee3feea448e62dd8b6820ae283
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-9313220594
+            name: postgres-archive-74c4314c64
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

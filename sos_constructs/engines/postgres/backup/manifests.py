@@ -30,6 +30,8 @@ SHARED_DIR = "/run/sos-archive"
 STORE_DIR, SOURCE_DIR = "/etc/sos/backup-store", "/etc/sos/restore-store"
 CLIENT = f"python3 -I -S -B {CODE_DIR}/client.py {SHARED_DIR}/socket"
 FETCH = f"{CLIENT} fetch %f %p"
+FOLLOW_INTERVAL = "3s"
+"""With a second for the way through the store, a standby cluster is then about ``rpo`` + 4 s behind at most. PostgreSQL's default is 5 s."""
 LAST_PUSH = 20
 """Seconds. A single member has no successor that would send its last segments, so its shutdown may wait for them this long."""
 

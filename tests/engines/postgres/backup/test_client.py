@@ -6,6 +6,7 @@ import os
 import socket
 import threading
 from collections.abc import Callable
+from importlib import import_module
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -18,13 +19,14 @@ import pytest
 
 
 @pytest.fixture
-def segment(tmp_path: Path) -> Path:
-    """One of a hundred that wait."""
+def segment(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """One of a hundred that wait, as PostgreSQL names it."""
+    monkeypatch.chdir(tmp_path)
     status = tmp_path / "pg_wal" / "archive_status"
     status.mkdir(parents=True)
     for number in range(100):
         (status / f"{number:024X}.ready").touch()
-    return tmp_path / "pg_wal" / f"{0:024X}"
+    return Path("pg_wal", f"{0:024X}")
 
 
 def volume(monkeypatch: pytest.MonkeyPatch, *, used: float, segments: int) -> None:
@@ -59,7 +61,6 @@ def test_a_nearly_full_volume_gives_the_store_less_and_less_time(monkeypatch: py
 def test_a_volume_that_fills_meanwhile_ends_the_wait(monkeypatch: pytest.MonkeyPatch, segment: Path) -> None:
     """The store hangs, and there was room when PostgreSQL asked."""
     volume(monkeypatch, used=0.5, segments=1000)
-    monkeypatch.chdir(segment.parent.parent)
     Path("postmaster.pid").write_text("\n" * 7 + "ready   \n")
     over = threading.Event()
 
@@ -71,6 +72,14 @@ def test_a_volume_that_fills_meanwhile_ends_the_wait(monkeypatch: pytest.MonkeyP
         threading.Thread(target=server.handle_request, daemon=True).start()
         assert client.main(["socket", "push", str(segment)]) == 0
         over.set()
+
+
+def test_patroni_does_not_wait_for_the_store_before_a_crash_recovery(monkeypatch: pytest.MonkeyPatch, segment: Path) -> None:
+    """The dead server's file still says that it is ready."""
+    Path("postmaster.pid").write_text("\n" * 7 + "ready   \n")
+    monkeypatch.setattr(client, "ask", lambda *_: pytest.fail("the store is asked"))
+    patroni = import_module("patroni.postgresql.rewind").Rewind(SimpleNamespace(wal_dir=segment.parent.absolute()))
+    assert client.main(patroni._build_archiver_command("socket push %p", segment.name).split()) == client.ENDING
 
 
 def answers(error: Exception | None) -> Callable[[list[str]], None]:

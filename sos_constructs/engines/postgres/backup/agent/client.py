@@ -111,6 +111,9 @@ def ask(address: str, verb: str, arguments: list[str], gives_up: Callable[[], bo
 def main(arguments: list[str]) -> int:
     """``SOCKET push PATH [SECONDS]``, ``SOCKET fetch NAME PATH`` or ``SOCKET restore [KIND VALUE]``; returns the exit code."""
     address, verb, *rest = arguments
+    if verb == "push" and os.path.isabs(rest[0]):
+        # Not PostgreSQL, whose path is relative: Patroni asks before it recovers a crashed server (rewind.py), and would wait for the store.
+        return ENDING
     if verb == "push":
         return push(address, os.path.abspath(rest[0]), float(rest[1]) if len(rest) > 1 else 0.0)
     if verb == "restore":
