@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:74c4314c648317c030f100ae4029f7d82d89cfee3feea448e62dd8b6820ae283
+              value: sha256:633f1712a063e48d22cb1be78606f62452de602264c7d82a3870848e181bc610
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-74c4314c64
+            name: postgres-archive-633f1712a0
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi
