@@ -245,13 +245,18 @@ def _freeze(redis: Redis, primary: str, tool: Breakable) -> Heal:
 
 def _rollout(redis: Redis, _primary: str, _tool: Any) -> Heal:
     kube.kubectl("rollout", "restart", f"statefulset/{redis.name}", "-n", redis.namespace)
+    wait_replaced(redis)
+    return _nothing
+
+
+def wait_replaced(redis: Redis) -> None:
+    """Until a rolling update has ended."""
 
     def replaced() -> bool:
         status = kube.get("statefulset", redis.name, "-n", redis.namespace)["status"]
         return bool(status.get("updatedReplicas") == status["replicas"] == status.get("readyReplicas"))
 
     kube.poll("every pod has the newest template", replaced, 600)
-    return _nothing
 
 
 def _drain(redis: Redis, primary: str, _tool: Any) -> Heal:

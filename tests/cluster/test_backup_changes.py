@@ -124,7 +124,8 @@ def test_retention_over_nine_days(database: Installation, store: ObjectStore) ->
     """With the image's Barman. Three days are promised, and the backup at their beginning cannot be restored."""
     primary, place = switch(database, store, on=True), json.dumps({**store.place, "folder": "tests/old"})
     program = (ROOT / "tests/postgres_live/old_backups.py").read_text()
-    said = database.exec(primary, "sh", "-c", 'python3 -c "$0" "$SOS_CREDENTIALS_DIR" "$1" 3 dfkDDNDDD 0', program, place, container="archive", seconds=200)
+    keys = database.exec(primary, "python3", "-c", "import os; print(os.environ['SOS_CREDENTIALS_DIR'])", container="archive").strip()
+    said = database.exec(primary, "python3", "-c", program, keys, place, "3", "dfkDDNDDD", "0", container="archive", seconds=200)
     days_of_backups, days_of_wal = json.loads(said)
     assert days_of_backups == days_of_wal == [4, 5, 6, 7, 8]
 

@@ -194,7 +194,7 @@ class Watch:
 
 @pytest.mark.release
 def test_members_come_and_go(redis: Redis, tool: Breakable, figure: list[str]):
-    """From three to five and back. Those that stay forget those that went, and at every moment a Sentinel could replace the primary."""
+    """From three to five, and back with a new template. Those that stay forget the others, and at every moment a Sentinel could replace the primary."""
     redis.wait_healthy()
 
     def forgotten() -> bool:
@@ -209,10 +209,11 @@ def test_members_come_and_go(redis: Redis, tool: Breakable, figure: list[str]):
         redis.wait_healthy()
         redis.everywhere("two replicas are needed", has(redis, "min-replicas-to-write", "2"))
         kube.apply(redis.manifests())
-        redis.wait_healthy()
+        kube.kubectl("rollout", "restart", f"statefulset/{redis.name}", "-n", redis.namespace)
         began = time.monotonic()
         kube.poll("the others are forgotten", forgotten, 600)
         took = time.monotonic() - began
+        ha_redis.wait_replaced(redis)
     lost = ledger.lost()
     figure.append(f"{ha_redis.line('three members, five, three', ledger, lost)}; forgotten after {took:.0f} s")
     assert lost == []
