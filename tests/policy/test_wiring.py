@@ -72,6 +72,7 @@ def test_rights_are_for_named_objects():
     """Whoever may change or read any object of a kind may do so with those of others. Kubernetes cannot restrict ``list``, ``watch`` and ``create`` by name."""
     for name, manifest in distinct():
         for rule in manifest.get("rules", ()) if manifest["kind"] == "Role" else ():
+            assert rule.keys() >= {"apiGroups", "resources"}, (name, rule)
             assert rule.get("resourceNames") or {*rule["verbs"]} <= {"list", "watch", "create"}, (name, rule)
 
 
