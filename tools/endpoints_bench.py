@@ -10,6 +10,7 @@ from contextlib import suppress
 from typing import Any
 
 from sos_constructs.engines.redis import PYTHON
+from sos_constructs.kube.objects import metadata
 
 from tests.cluster import deploy, kube
 from tools.bench import percentile
@@ -83,4 +84,4 @@ def endpoints(*addresses: str) -> dict[str, Any]:
 
 
 def _object(kind: str, name: str, labels: Mapping[str, str] | None = None, **fields: object) -> dict[str, Any]:
-    return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE, "labels": dict(labels or {})}, **fields}
+    return {"apiVersion": "v1", "kind": kind, "metadata": metadata(name, NAMESPACE, labels or {}), **fields}

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 from typing import Any
-from zipfile import ZipFile
 
 from tests.policy.objects import ROOT, containers, pods
+from tools.agent_code import unpacked
 
 OF_OTHER_PROGRAMS = {"HOME", "LANG", "PATRONICTL_CONFIG_FILE", "PGHOST", "PGUSER", "PYTHONDONTWRITEBYTECODE", "PYTHONPATH"}
 
@@ -25,10 +25,8 @@ def test_every_variable_has_a_value():
 
 
 def test_agents_read_the_variables_that_they_get():
-    words: set[str] = set()
-    for path in ROOT.glob("sos_constructs/**/*.zip"):
-        with ZipFile(path) as code:
-            words |= {word for name in code.namelist() for word in re.findall(r"\w+", code.read(name).decode())}
+    modules = [text for path in ROOT.glob("sos_constructs/**/*.zip") for text in unpacked(path.read_bytes()).values()]
+    words = {word for text in modules for word in re.findall(r"\w+", text)}
     given = {variable["name"] for container in of_agents() for variable in container["env"]}
     assert {name for name in given if not {name, name.removeprefix("SOS_").lower()} & words} <= OF_OTHER_PROGRAMS
 

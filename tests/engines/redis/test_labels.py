@@ -48,6 +48,10 @@ class Api:
         self.roles[f"r{pod['name'][-1]}"] = value
 
 
+def labels_of(own: Own, api: Api) -> Labels:
+    return Labels(own, lambda: api, 8009)  # type: ignore[arg-type, return-value]  # Api has only those methods of Kube that Labels calls
+
+
 @pytest.mark.parametrize("by", ["its successor", "itself"])
 def test_clients_that_the_service_still_led_to_a_former_primary_are_sent_away(folders: Folders, by: str):
     asked: list[Any] = []
@@ -58,7 +62,7 @@ def test_clients_that_the_service_still_led_to_a_former_primary_are_sent_away(fo
         return [INFO.format(role="slave")] if commands[0][0] == "INFO" else [[B, "6379"]] if len(commands) == 1 else [said, [B, "6379"], said]
 
     own, api = Own(Pod("redis-0", "test", A), folders, ask), Api(r0="primary", r1="replica")
-    labels = Labels(own, lambda: api, 8009)  # type: ignore[arg-type, return-value]
+    labels = labels_of(own, api)
     own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True), Word(A, 1)))
     own.changed.set()
     labels.look()
@@ -87,7 +91,7 @@ def test_a_primary_that_hands_over_leaves_the_label_to_its_successor(folders: Fo
         return []
 
     own, api = Own(Pod("redis-0", "test", A), folders, ask), Api(r0="primary", r1="replica")
-    labels = Labels(own, lambda: api, 8009)  # type: ignore[arg-type, return-value]
+    labels = labels_of(own, api)
     own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True), Word(A, 1)), (Member("redis-1", B),), leaving=1)
     own._do(decide.HandOver(own.view.others[0]))
     assert own.changed.is_set()
@@ -100,7 +104,7 @@ def test_a_primary_that_hands_over_leaves_the_label_to_its_successor(folders: Fo
 
 def test_so_does_one_that_is_moved_by_hand(folders: Folders):
     own, api = Own(Pod("redis-0", "test", A), folders), Api(r0="primary", r1="replica")
-    labels = Labels(own, lambda: api, 8009)  # type: ignore[arg-type, return-value]
+    labels = labels_of(own, api)
     for pauses, role in ((True, "replica"), (False, "primary")):
         own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True, pauses=pauses), Word(A, 1)))
         own.changed.set()
@@ -118,7 +122,7 @@ def test_a_call_that_fails_is_made_again_at_once(folders: Folders):
     own = Own(Pod("redis-0", "test", A), folders)
     own.changed.set()
     with pytest.raises(KubeError):
-        Labels(own, Failing, 8009).look()  # type: ignore[arg-type]
+        labels_of(own, Failing()).look()
     assert own.changed.is_set()
 
 
@@ -134,7 +138,7 @@ def test_two_members_never_have_the_label(folders: Folders):
     own, api = Own(Pod("redis-0", "test", A), folders), Busy(r0="replica", r1="primary")
     own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True), Word(A, 1)))
     own.changed.set()
-    Labels(own, lambda: api, 8009).look()  # type: ignore[arg-type, return-value]
+    labels_of(own, api).look()
     assert api.roles == {"r0": "replica", "r1": "primary"}
     assert own.changed.is_set()
 
@@ -149,7 +153,7 @@ def test_a_label_that_can_never_be_set_is_a_failure(folders: Folders):
     own = Own(Pod("redis-0", "test", A), folders)
     own.view = View(Member("redis-0", A, Server("x", leads=True, in_sync=True), Word(A, 1)))
     own.changed.set()
-    labels = Labels(own, lambda: Refusing(r0="replica", r1="replica"), 8009)  # type: ignore[arg-type, return-value]
+    labels = labels_of(own, Refusing(r0="replica", r1="replica"))
     for _ in range(MOST_CONFLICTS):
         labels.look()
     with pytest.raises(Conflict, match="denied by policy"):
@@ -172,7 +176,7 @@ def test_a_member_whose_last_start_failed_says_that_its_file_may_be_damaged(fold
     (own.server.folder / "go").write_text("the last start")
     own.view = View(Member("redis-0", A), asks="this start")
     own.changed.set()
-    Labels(own, lambda: api, 8009).look()  # type: ignore[arg-type, return-value]
+    labels_of(own, api).look()
     assert said == [{"sos-constructs/waits": says}]
 
 

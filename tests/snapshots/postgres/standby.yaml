@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:633f1712a063e48d22cb1be78606f62452de602264c7d82a3870848e181bc610
+              value: sha256:a8ee9e931deb9378efcbe7a82d2d166550c56b9a4b9adc1832f21d55d66ba913
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-633f1712a0
+            name: postgres-archive-a8ee9e931d
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

@@ -70,7 +70,8 @@ class Store:
         """
         part = to.with_name(f"{to.name}.part")
         # Once more at the end: the primary may have replaced the unfinished segment by the whole one meanwhile.
-        if not (self._fetch_whole(name, part) or (wal.parse(name) and (self._fetch_unfinished(name, part) or self._fetch_whole(name, part)))):
+        ways = [self._fetch_whole, self._fetch_unfinished, self._fetch_whole] if wal.parse(name) else [self._fetch_whole]
+        if not any(way(name, part) for way in ways):
             raise Missing(f"no {name} in the store")
         part.replace(to)
 
