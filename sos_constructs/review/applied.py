@@ -10,20 +10,25 @@ from collections.abc import Mapping
 from typing import Any
 
 from sos_constructs.core.apply_limit import LAST_APPLIED
-from sos_constructs.kube.reading import get, mapping
-from sos_constructs.review.model import Manifest
+from sos_constructs.kube.reading import get, mapping, words
+from sos_constructs.review.filled import with_cleared
+from sos_constructs.review.model import Hidden, Manifest
 from sos_constructs.review.stored import facts, stored, type_of
 
-#: What stays as it is when it is left out, also if the last apply set it. Addresses and ports are the server's to give
-#: (pkg/registry/core/service/storage/storage.go, patchAllocatedValues); an account's name lives on in the old
-#: field serviceAccount, a claim's source in the other of its two fields.
+#: What stays as it is when it is cleared, also if the last apply set it. Addresses and ports are the server's to give
+#: (pkg/registry/core/service/storage/storage.go, patchAllocatedValues).
 _KEPT = {
-    "core.v1.NodeSpec": ("podCIDR", "podCIDRs"),
-    "core.v1.PersistentVolumeClaimSpec": ("dataSource", "dataSourceRef"),
-    "core.v1.PodSpec": ("serviceAccountName",),
+    "core.v1.Namespace": ("spec",),
     "core.v1.ServicePort": ("nodePort",),
     "core.v1.ServiceSpec": ("clusterIP", "clusterIPs", "healthCheckNodePort", "ipFamilies", "ipFamilyPolicy"),
 }
+#: Two fields with one value. The server fills each in from the other, so they stay unless both are cleared.
+_TWINS = {
+    "core.v1.NodeSpec": ("podCIDR", "podCIDRs"),
+    "core.v1.PersistentVolumeClaimSpec": ("dataSource", "dataSourceRef"),
+    "core.v1.PodSpec": ("serviceAccount", "serviceAccountName"),
+}
+_EMPTY: tuple[object, ...] = (None, "", [], 0)
 
 
 def applied(old: Manifest, new: Manifest) -> tuple[Manifest, Manifest]:
@@ -38,10 +43,16 @@ def applied(old: Manifest, new: Manifest) -> tuple[Manifest, Manifest]:
     if kind is None or type_of(old) != kind:
         return live, stored(new)
     metadata = {**new["metadata"], "annotations": mapping(get(new, "metadata", "annotations"))}  # kubectl adds one, so those of others stay
-    after = stored(_merge({**new, "metadata": metadata}, _owned(old), live, kind))
+    owned = _owned(old)
+    if isinstance(metadata.get("finalizers"), list):  # merged as a set
+        gone = {*words(get(owned, "metadata", "finalizers"))} | {*words(metadata["finalizers"])}
+        metadata["finalizers"] = [*metadata["finalizers"], *(name for name in words(get(live, "metadata", "finalizers")) if name not in gone)]
+    after = stored(_merge({**new, "metadata": metadata}, owned, live, kind))
+    if kind == "core.v1.Pod" and (priority := get(live, "spec", "priority")) is not None:  # plugin/pkg/admission/priority, admitPod
+        after = {**after, "spec": {"priority": priority, **mapping(after.get("spec"))}}
     if live.get("immutable") is True:  # where even an empty map beside none is another content (ValidateConfigMapUpdate, ValidateSecretUpdate)
         after = {**after, **{name: {} for name in ("data", "binaryData") if isinstance(new.get(name), Mapping) and name not in {*live, *after}}}
-    return live, after
+    return with_cleared(live, old, new), after
 
 
 def _second(manifest: Manifest) -> Manifest:
@@ -60,7 +71,7 @@ def _owned(old: Manifest) -> Manifest:
     """What the last ``kubectl apply`` set: of an object from a cluster, its annotation says it."""
     note = get(old, "metadata", "annotations", LAST_APPLIED)
     try:
-        found = json.loads(note) if isinstance(note, str) else None
+        found = json.loads(note) if isinstance(note, str) else note.fields if isinstance(note, Hidden) else None
     except ValueError:
         found = None
     return found if isinstance(found, Mapping) else {} if get(old, "metadata", "uid") else old
@@ -78,7 +89,9 @@ def _merge(new: Any, owned: Any, live: Any, of: str) -> Any:
 
 def _maps(new: Mapping[str, Any], owned: Mapping[str, Any], live: Mapping[str, Any], of: str) -> dict[str, Any]:
     fields, lasting = facts()["types"].get(of.lstrip("!"), {}), _KEPT.get(of, ())
-    given = {name: value for name, value in new.items() if value not in ("", []) or name not in lasting}
+    if not all(new[name] in _EMPTY if name in new else name in owned for name in _TWINS.get(of, ())):
+        lasting = _TWINS[of]
+    given = {name: value for name, value in new.items() if value not in _EMPTY or name not in lasting}
     merged = {name: _merge(value, owned.get(name), live.get(name), fields.get(name, of[2:] if of[0] == "{" else "any")) for name, value in given.items()}
     if of[0] == "!":
         return merged

@@ -20,6 +20,8 @@ _HOOKS = "Helm documentation, Chart Hooks; Argo CD documentation, Resource Hooks
 _LIVE = "Kubernetes documentation, Controllers: desired state is acted on when it changes"
 
 METADATA = (
+    Row(id="cluster-filled", kinds=ANY, fields=("**",), when="was set by the cluster", consequence=Consequence.RELOAD,
+        why="The cluster may have filled this field in. Then kubectl apply clears it, or is refused: leave the field out, or compare with the output of kubectl get.", source=_APPLY),
     Row(id="claim-old-class", kinds=("/PersistentVolumeClaim",), fields=("metadata annotations volume.beta.kubernetes.io/storage-class",), consequence=Consequence.FORBIDDEN,
         why="The class of a claim is fixed, in this old annotation too: make another claim and move the data.", source="pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate"),
     Row(id="namespace-pod-security", kinds=("/Namespace",), fields=("metadata labels pod-security.kubernetes.io/*",), consequence=Consequence.RECREATE,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from sos_constructs.kube.consequences import Consequence, Row
+from sos_constructs.review.filled import JOB_LABELS
 from sos_constructs.review.stored import facts
 
 _APPS = "pkg/apis/apps/validation/validation.go"
@@ -70,6 +71,8 @@ SETS = (
 )
 
 JOBS = (
+    Row(id="job-labels", kinds=("batch/Job",), fields=JOB_LABELS, when="has a generated selector", consequence=Consequence.FORBIDDEN,
+        why="The API server has added labels by which the Job finds its pods: leave these out, and keep the map of labels, even if it is empty.", source=_JOB),
     Row(id="job-suspended", kinds=("batch/Job",), fields=tuple(f"spec template {field} **" for field in ("metadata labels", "metadata annotations", "spec nodeSelector", "spec tolerations", "spec affinity", "spec schedulingGates")), when="is suspended", consequence=Consequence.RELOAD,
         why="A suspended Job that has not begun takes it: its pods get it when it goes on.", source=_JOB),
     Row(id="job-completions", kinds=("batch/Job",), fields=("spec completions",), when="not as many as parallelism", consequence=Consequence.FORBIDDEN,
@@ -109,6 +112,8 @@ STORAGE = (
         why="Fixed in a claim: make another one and move the data.", source=_CLAIM),
     Row(id="volume-deleted", kinds=("/PersistentVolume",), fields=("spec persistentVolumeReclaimPolicy",), when="becomes Delete", consequence=Consequence.DATA_LOSS,
         why="From now on the volume is deleted with its claim.", source="Kubernetes documentation, Persistent Volumes, Reclaiming"),
+    Row(id="volume-claim", kinds=("/PersistentVolume",), fields=("spec claimRef", "spec claimRef name", "spec claimRef namespace"), when="was there", consequence=Consequence.DATA_LOSS,
+        why="The volume no longer belongs to its claim, and another claim may take it with its data: keep claimRef, unless the volume is released.", source="Kubernetes documentation, Persistent Volumes, Reserving a PersistentVolume"),
     Row(id="volume-fixed", kinds=("/PersistentVolume",), fields=(*_SOURCES, "spec volumeMode"), consequence=Consequence.FORBIDDEN,
         why="What a volume is, is fixed: make another one.", source=_VOLUME),
     Row(id="volume-nodes", kinds=("/PersistentVolume",), fields=("spec nodeAffinity **",), when="was set", consequence=Consequence.FORBIDDEN,

@@ -9,6 +9,7 @@ from sos_constructs.kube.reading import get, mapping, selects, words
 from sos_constructs.registry import engines
 from sos_constructs.review import hooks
 from sos_constructs.review.amounts import amount
+from sos_constructs.review.filled import FILLED
 from sos_constructs.review.model import MISSING, Difference, Hidden, Key, Manifest
 from sos_constructs.review.sources import GENERATED, secret_values
 from sos_constructs.review.stored import type_of
@@ -112,6 +113,7 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "fewer, and claims are deleted": lambda c: _ordered(c, -1) and get(c.new, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled") == "Delete",
     "first set or lower": lambda c: c.before is MISSING or _ordered(c, -1),
     "from or to ExternalName": _external_name,
+    "has a generated selector": lambda c: not get(c.old, "spec", "manualSelector"),
     "has a new name": _new_name,
     "has no name of its own": lambda c: GENERATED in c.key.name,
     "had claims": lambda c: bool(get(c.old, "spec", "volumeClaimTemplates")),
@@ -145,6 +147,7 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "runs later": lambda c: hooks.is_hook(c.new) and not hooks.runs(c.new),
     "taken away again": lambda c: bool(c.old and c.new) and hooks.taken_away(c.old, c.new) and c.key.kind not in ("Job", "Pod"),  # which have run by then
     "was a hook": lambda c: hooks.is_hook(c.old),
+    "was set by the cluster": lambda c: c.before == FILLED and c.key.kind != "Job",  # of which it is certain
     "was kept": lambda c: hooks.kept(c.old),
     "was immutable": lambda c: get(c.old, "immutable") is True and not _new_name(c) and not _created_again(c),
     "was not there": lambda c: c.before is MISSING,

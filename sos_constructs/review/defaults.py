@@ -40,6 +40,8 @@ def _pod(fields: Fields) -> None:
     """Of pods themselves, not of those in templates."""
     spec = fields.setdefault("spec", {})
     spec.setdefault("enableServiceLinks", True)
+    if "priorityClassName" not in spec:
+        spec.setdefault("priority", 0)
     spec.setdefault("preemptionPolicy", "PreemptLowerPriority")  # as every class has it that does not say otherwise
     spec["tolerations"] = [each for each in spec.get("tolerations", ()) if each not in _TOLERATED] + _TOLERATED
     for container in (*spec.get("initContainers", ()), *spec.get("containers", ())):
@@ -117,6 +119,8 @@ def _claim_templates(fields: Fields) -> None:
 
 def _persistent_volume(fields: Fields) -> None:
     spec = fields.setdefault("spec", {})
+    if spec.get("claimRef") == {}:
+        del spec["claimRef"]  # it names no claim, and a bound volume keeps its own
     spec.setdefault("persistentVolumeReclaimPolicy", "Retain")
     spec.setdefault("volumeMode", "Filesystem")
 

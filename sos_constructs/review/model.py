@@ -48,10 +48,12 @@ class Hidden:
     """A secret value: it can be compared and never shown.
 
     :param encrypted: whether it is one that SOPS encrypted.
+    :param fields: of the copy of a Secret that ``kubectl apply`` keeps: the same with all values hidden.
     """
 
     _fingerprint: str = field(repr=False)
     encrypted: bool = False
+    fields: object = field(default=None, eq=False, repr=False)
 
     def __str__(self) -> str:
         return "(encrypted)" if self.encrypted else "(hidden)"

@@ -9,6 +9,7 @@ import re
 import subprocess
 import sys
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,8 @@ from sos_constructs.core.apply_limit import LAST_APPLIED
 from sos_constructs.core.scopes import is_cluster_scoped
 from sos_constructs.manifests import sops
 from sos_constructs.review.model import Hidden, Key, Manifest, Manifests
+
+from attrs import evolve
 
 SUFFIXES = (".yaml", ".yml", ".json")
 FOLDER = "dist"
@@ -188,7 +191,16 @@ def _hide(manifest: dict[str, Any]) -> Manifest:
     hidden = manifest | {name: _hidden(manifest[name]) for name in ("data", "stringData") if name in manifest}
     annotations = manifest["metadata"].get("annotations")
     if isinstance(annotations, dict) and LAST_APPLIED in annotations:  # holds the values once more
-        hidden["metadata"] = manifest["metadata"] | {"annotations": annotations | {LAST_APPLIED: _hidden(annotations[LAST_APPLIED])}}
+        hidden["metadata"] = manifest["metadata"] | {"annotations": annotations | {LAST_APPLIED: _hidden_copy(annotations[LAST_APPLIED])}}
+    return hidden
+
+
+def _hidden_copy(note: Any) -> Any:
+    """Its fields stay known: ``kubectl apply`` removes those that the next manifest lacks."""
+    hidden = _hidden(note)
+    with suppress(ValueError, RecursionError):
+        if isinstance(note, str) and isinstance(hidden, Hidden):
+            return evolve(hidden, fields=_hidden(json.loads(note)))
     return hidden
 
 

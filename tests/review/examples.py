@@ -405,6 +405,8 @@ EXAMPLES = [
     Example("claim-fixed", VOLUME_CLAIM, put(VOLUME_CLAIM, "spec.storageClassName", "other")),
     Example("claim-fixed", VOLUME_CLAIM, put(VOLUME_CLAIM, "spec.accessModes", ["ReadWriteMany"])),
     Example("volume-deleted", VOLUME, put(VOLUME, "spec.persistentVolumeReclaimPolicy", "Delete")),
+    Example("cluster-filled", VOLUME, VOLUME | {"spec": VOLUME["spec"] | {"claimRef": None}}, needs="a bound volume"),
+    Example("volume-claim", put(VOLUME, "spec.claimRef", {"name": "a", "namespace": NAMESPACE}), VOLUME),
     Example("volume-fixed", VOLUME, put(VOLUME, "spec.hostPath.path", "/var/other")),
     *(
         Example("storage-class", STORAGE_CLASS, put(STORAGE_CLASS, field, value))

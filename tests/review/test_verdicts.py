@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from functools import cache
 
+from sos_constructs.core.apply_limit import LAST_APPLIED
 from sos_constructs.kube.consequences import Consequence, Row
 from sos_constructs.review import review
 from sos_constructs.review.catalogue import rows
@@ -30,7 +32,11 @@ def read(given: Object) -> Manifests:
 
 @cache
 def changes(case: Case) -> list[Change]:
-    return [change for changed in review(read(samples()[case.sample]), read(case.changed())).objects for change in changed.changes]
+    return between(samples()[case.sample], case.changed())
+
+
+def between(old: Object, new: Object) -> list[Change]:
+    return [change for changed in review(read(old), read(new)).objects for change in changed.changes]
 
 
 def refused(change: Change) -> bool:
@@ -38,14 +44,19 @@ def refused(change: Change) -> bool:
 
 
 #: What the API server refuses or takes depends on more than manifests: whether a claim is bound, and to a class that allows it.
-DEPENDS = ("claim-larger", "claim-attributes", "claim-volume")
+DEPENDS = ("claim-larger", "claim-attributes", "claim-volume", "cluster-filled")
 #: Of a change that the server does not even see, we may say that it does nothing, that it needs a new object, or that secrets stand in the file.
 HARMLESS = (Consequence.NONE, Consequence.RECREATE, Consequence.SECRET)
 
 
-def fault(case: Case, verdict: str) -> str:
-    """What is wrong with our judgement; nothing where it is right."""
-    found = changes(case)
+def fault(case: Case, verdict: str, printed: Object | None = None) -> str:
+    """What is wrong with our judgement; nothing where it is right.
+
+    :param printed: the sample as ``kubectl get`` prints it, to compare with that instead of the manifest.
+    """
+    found = between(printed, case.changed()) if printed else changes(case)
+    if verdict == SAME:  # the cluster had filled nothing in; all else must still be right
+        found = [change for change in found if change.row != "cluster-filled"]
     said = f"the server says {verdict}, we {[(change.row, change.consequence.word, str(change.difference)[:200]) for change in found]}"
     if any(change.row in DEPENDS for change in found):
         return ""
@@ -78,3 +89,13 @@ def test_there_are_cases_of_every_kind_and_verdict():
     assert len(RECORDED) >= 400
     assert {case.sample for case in RECORDED} == set(samples())
     assert min(Counter(RECORDED.values())[verdict] for verdict in (REFUSED, SAME, CHANGED, POD_CHANGED)) >= 40
+
+
+def test_a_key_that_leaves_a_secret_of_the_cluster_is_shown_and_its_value_is_not():
+    """Only the copy that kubectl keeps says that the key was applied. A key that somebody else added stays."""
+    given: Object = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "a"}, "data": {"own": "aHVudGVyMg=="}}
+    metadata = {"name": "a", "uid": "1", "annotations": {LAST_APPLIED: json.dumps(given)}}
+    printed = given | {"metadata": metadata, "data": given["data"] | {"foreign": "YQ=="}}
+    (change,) = between(printed, given | {"data": {}})
+    assert [step.name for step in change.difference.path] == ["data", "own"]
+    assert "aHVudGVyMg" not in repr(read(printed))

@@ -17,7 +17,7 @@ from typing import Any
 
 from sos_constructs.kube.workloads import TEMPLATES
 
-from tests.review.server.cases import Case, wanted
+from tests.review.server.cases import FOUND, Case, wanted
 from tests.review.server.samples import NAMESPACE, Object, samples
 
 REFUSED, SAME, CHANGED, POD_CHANGED = "refused", "same", "changed", "pod-changed"
@@ -42,9 +42,11 @@ def namespace() -> Iterator[None]:
 
 @contextlib.contextmanager
 def made() -> Iterator[None]:
-    """The samples are on the server."""
+    """The samples are on the server, and the first claim is bound to the first volume."""
     try:
         done = _all("apply", samples(), "--validate=false")
+        assert done.returncode == 0, done.stderr
+        done = _all("wait", {"claim": samples()["PersistentVolumeClaim.1"]}, "--for=jsonpath={.status.phase}=Bound", "--timeout=120s")
         assert done.returncode == 0, done.stderr
         yield
     finally:
@@ -62,7 +64,7 @@ def chosen(enums: Mapping[str, Sequence[str]]) -> list[Case]:
     """Of every group of cases the first one whose object the server would take if it were new. The samples must not be there."""
     with server() as url, ThreadPoolExecutor(8) as pool:
         found = pool.map(lambda group: next((case for case in group if possible(url, case.changed())), None), wanted(enums))
-        return list(dict.fromkeys(filter(None, found)))
+        return list(dict.fromkeys([*FOUND, *filter(None, found)]))
 
 
 @contextlib.contextmanager
@@ -116,24 +118,20 @@ def verdicts(cases: Iterable[Case]) -> dict[Case, str]:
     answers = json.loads(done.stdout)
     found = {item["metadata"]["annotations"][_CASE]: item for item in answers.get("items", [answers])}
     there = live()
-    return {case: _verdict(there[_name(case)], found.get(name)) for name, case in named.items()}
+    return {case: _verdict(there[case.sample], found.get(name)) for name, case in named.items()}
 
 
-def live() -> dict[tuple[str, str], Object]:
-    """The samples as ``kubectl get`` prints them, by kind and name."""
+def live() -> dict[str, Object]:
+    """The samples as ``kubectl get`` prints them."""
     done = _all("get", samples(), "--output=json")
     assert done.returncode == 0, done.stderr
-    return {(item["kind"], item["metadata"]["name"]): item for item in json.loads(done.stdout)["items"]}
+    found = {(item["kind"], item["metadata"]["name"]): item for item in json.loads(done.stdout)["items"]}
+    return {name: found[given["kind"], given["metadata"]["name"]] for name, given in samples().items()}
 
 
 def _marked(given: Object, name: str) -> Object:
     metadata = given.get("metadata") or {}
     return given | {"metadata": metadata | {"annotations": (metadata.get("annotations") or {}) | {_CASE: name}}}
-
-
-def _name(case: Case) -> tuple[str, str]:
-    given = samples()[case.sample]
-    return given["kind"], given["metadata"]["name"]
 
 
 def _verdict(before: Object, after: Object | None) -> str:

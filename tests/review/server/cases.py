@@ -7,7 +7,8 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from sos_constructs.review.stored import facts, type_of
+from sos_constructs.kube.reading import get
+from sos_constructs.review.stored import facts, stored, type_of
 
 from tests.review.server.samples import Object, samples
 
@@ -71,13 +72,34 @@ _OFF = {
 
 
 def _asked(case: Case) -> bool:
-    """Not what a feature gate decides; not what kubectl refuses by itself, an element without its merge key; no null for what controllers fill in."""
+    """Not what a feature gate decides; not what kubectl refuses by itself, an element without its merge key."""
     steps, nothing = case.path.split("/"), case.value in ("0", "false", '"0"', '""', "{}", "[]", "null")
     off = nothing and (steps[-1] in _OFF or steps[-2:] == ["rollingUpdate", "maxUnavailable"] or (case.sample == "ResourceSlice.1" and "devices" in steps))
     nameless = case.value == GONE and steps[-3:-2] + steps[-1:] in (["imagePullSecrets", "name"], ["secrets", "name"])
     of_node = case.sample == "Node.1" and ("podCIDRs" in steps or "configSource" in steps)  # they follow other fields
-    of_controller = case.sample.startswith("Job.") and (": null" in case.value or (case.value == GONE and steps[-2:] == ["metadata", "labels"]))
-    return not (off or nameless or of_node or of_controller)
+    return not (off or nameless or of_node)
+
+
+def clearing(sample: str, printed: Object) -> Iterator[Case]:
+    """Null and the empty value for each field that the cluster has filled in. Not for annotations: a change of these has no consequence.
+
+    :param printed: the sample as ``kubectl get`` prints it.
+    """
+    for path, value in _filled(stored(printed), samples()[sample], stored(samples()[sample]), ()):
+        if path[:2] != ("metadata", "annotations"):
+            yield from (Case(sample, "/".join(step.replace("/", "~1") for step in path), json.dumps(empty)) for empty in (None, type(value)()))
+
+
+def _filled(live: Any, given: Any, defaulted: Any, path: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], Any]]:
+    if isinstance(live, dict) and isinstance(given, dict):
+        for name, value in live.items():
+            if name in given:
+                yield from _filled(value, given[name], get(defaulted, name), (*path, name))
+            elif get(defaulted, name) != value:
+                yield (*path, name), value
+    elif isinstance(live, list) and isinstance(given, list):
+        for i, (there, own, expected) in enumerate(zip(live, given, defaulted, strict=False)):
+            yield from _filled(there, own, expected, (*path, str(i)))
 
 
 def values(name: str, value: Any, words: Sequence[Any]) -> Iterator[Any]:
@@ -115,6 +137,7 @@ _FOUND: list[tuple[str, str, Any]] = [
     ("PersistentVolume.3", "spec/nfs/path", "/b"),
     ("PersistentVolume.3", "spec/glusterfs", {"endpoints": "a", "path": "b"}),
 ]
+FOUND = [Case(name, path, json.dumps(value)) for name, path, value in _FOUND]
 
 
 def wanted(enums: Mapping[str, Sequence[str]]) -> Iterator[list[Case]]:
@@ -126,7 +149,6 @@ def wanted(enums: Mapping[str, Sequence[str]]) -> Iterator[list[Case]]:
 
 
 def _groups(enums: Mapping[str, Sequence[str]]) -> Iterator[list[Case]]:
-    yield from ([Case(name, path, json.dumps(value))] for name, path, value in _FOUND)
     seen: set[tuple[str, str]] = set()
     for name, given in samples().items():
         kind = type_of(given)

@@ -200,7 +200,7 @@ objects:
     nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [a]}]}]}}
 - {kind: PersistentVolume, apiVersion: v1, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], storageClassName: review-none, csi: {driver: csi.example.com, volumeHandle: a, fsType: ext4, readOnly: true, volumeAttributes: {a: b}, nodeStageSecretRef: {name: a, namespace: b}, controllerExpandSecretRef: {name: a, namespace: b}}}}
 - {kind: PersistentVolume, apiVersion: v1, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], storageClassName: review-none, nfs: {server: a.example.com, path: /a, readOnly: true}}}
-- {kind: PersistentVolume, apiVersion: v1, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: review-none, local: {path: /a}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [a]}]}]}}}}
+- {kind: PersistentVolume, apiVersion: v1, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: review-other, local: {path: /a}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [a]}]}]}}}}
 - {kind: Node, apiVersion: v1, metadata: {labels: {a: b}}, spec: {unschedulable: true, podCIDR: 10.200.0.0/24, podCIDRs: [10.200.0.0/24], providerID: "a://b"}}
 - {kind: Event, apiVersion: v1, involvedObject: {kind: Pod, name: a, namespace: review-server}, reason: A, message: b, type: Normal, count: 1, source: {component: a}}
 # apps
