@@ -62,10 +62,7 @@ def _checks_of(construct: IConstruct) -> _Checks:
 def _begin(root: IConstruct) -> _Checks:
     known = _APPS[reference(root)] = _Checks(root)
     root.node.add_validation(known)
-    if isinstance(root, cdk8s.App):
-        for method in ("synth", "synth_yaml"):
-            setattr(root, method, _raising_in_python(getattr(root, method), known))
-    _testing_raises_in_python()
+    _raise_in_python()
     return known
 
 
@@ -103,17 +100,28 @@ class _Checks:
         return failure
 
 
-def _raising_in_python(synth: Callable[[], T], checks: _Checks) -> Callable[[], T]:
-    """``app.synth`` that raises what was found in Python.
+@functools.cache
+def _raise_in_python() -> None:
+    """In the classes, not in one app: of an app that JavaScript made, such as ``Testing.app()``, there are many Python objects."""
+    for method in ("synth", "synth_yaml"):
+        setattr(cdk8s.App, method, _raising_in_python(getattr(cdk8s.App, method)))
+    setattr(cdk8s.Testing, "synth", staticmethod(_raising_in_python(cdk8s.Testing.synth)))  # noqa: B010 (a checker would take an assignment for a mistake)
+
+
+def _raising_in_python(synth: Callable[[Any], T]) -> Callable[[Any], T]:
+    """The synth of an app or a chart that raises what was found in Python. What is wrong with apps without checks stays as it is.
 
     jsii makes a RuntimeError of every error that passes through JavaScript, and prints JavaScript's stack before it.
     """
 
     @functools.wraps(synth)
-    def plain() -> T:
+    def plain(chart: object) -> T:
+        checks = _APPS.get(reference(chart.node.root)) if isinstance(chart, Construct) else None
+        if checks is None:
+            return synth(chart)
         checks.take_failure()  # one of an earlier synth
         try:
-            return synth()
+            return synth(chart)
         except RuntimeError:
             failure = checks.take_failure()
             if failure is None:
@@ -121,20 +129,6 @@ def _raising_in_python(synth: Callable[[], T], checks: _Checks) -> Callable[[], 
         raise failure
 
     return plain
-
-
-@functools.cache
-def _testing_raises_in_python() -> None:
-    """The same for ``cdk8s.Testing.synth``, which knows no app, only a chart. What is wrong with apps without checks stays as it is."""
-    synth = cdk8s.Testing.synth
-
-    @functools.wraps(synth)
-    def plain(chart: Any) -> list[Any]:
-        given: object = chart
-        known = _APPS.get(reference(given.node.root)) if isinstance(given, Construct) else None
-        return synth(chart) if known is None else _raising_in_python(lambda: synth(chart), known)()
-
-    setattr(cdk8s.Testing, "synth", staticmethod(plain))  # noqa: B010 (a checker would take an assignment for a mistake)
 
 
 def _running_synth() -> FrameType | None:

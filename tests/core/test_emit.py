@@ -10,6 +10,7 @@ import re
 import subprocess
 import sys
 from collections import OrderedDict
+from collections.abc import Callable
 from enum import IntEnum
 from pathlib import Path
 from types import MappingProxyType
@@ -91,8 +92,13 @@ def test_id_is_kind_and_name():
     assert emit(cdk8s.Testing.chart(), manifest()).node.id == "configmap-a"
 
 
-def test_one_chart_may_have_the_same_name_in_several_namespaces():
-    app = cdk8s.App()
+class OwnApp(cdk8s.App):
+    pass
+
+
+@pytest.mark.parametrize("make", [cdk8s.App, cdk8s.Testing.app, OwnApp])
+def test_one_chart_may_have_the_same_name_in_several_namespaces(make: Callable[[], cdk8s.App]):
+    app = make()
     chart = cdk8s.Chart(app, "c")
     for namespace in ("a", "b"):
         emit(chart, manifest(metadata={"name": "quota", "namespace": namespace}))
