@@ -21,23 +21,35 @@ from tests.object_store import ObjectStore
 from tests.pages import ROOT, blocks
 
 NAMESPACE = "backup-test"
+MISBEHAVIOURS = "refusing", "hanging", "slow", "403", "503"
 
 pytestmark = pytest.mark.release
 
 
 @pytest.fixture(scope="module")
 def database(store: ObjectStore, tool: Breakable | None) -> Iterator[Installation]:
-    """It is made while its store hangs."""
     with prepared(NAMESPACE, tool):
-        with store.misbehaving("hanging"):
-            made = apply(NAMESPACE, store)
-            made.wait_healthy()
+        made = apply(NAMESPACE, store)
+        made.wait_healthy()
         wait_saved(made)
         yield made
 
 
 def backup_after(database: Installation, moment: float) -> dict[str, Any]:
     return kube.poll("a backup", lambda: [each for each in good_backups(database) if each["begin"] > moment], 400, 4)[0]
+
+
+@pytest.mark.parametrize("store_is", MISBEHAVIOURS)
+def test_a_bootstrap_does_not_wait_for_the_store(store: ObjectStore, tool: Breakable | None, figure: list[str], store_is: str) -> None:
+    """A new database takes commits, and saves itself when its store is back."""
+    with prepared(f"backup-{store_is}", tool) as namespace:
+        with store.misbehaving(store_is):
+            began = time.monotonic()
+            made = apply(namespace, store, folder=namespace)
+            made.sql(made.wait_healthy(), "CREATE TABLE first AS SELECT 1")
+            took = time.monotonic() - began
+        figure.append(f"store {store_is}: a new database took a commit after {took:.0f} s; all was saved {wait_saved(made):.0f} s after the store's return")
+        kube.poll("the archive is whole", lambda: ask(made, "verify")["whole"], 300, 5)
 
 
 def test_a_standby_makes_the_backup_under_load(database: Installation, figure: list[str]) -> None:
@@ -99,7 +111,7 @@ def test_a_dump_of_another_server_is_loaded(database: Installation) -> None:
     assert database.sql(primary, "SELECT count(*), (SELECT tableowner FROM pg_tables WHERE tablename = 'moved') FROM moved", "users") == [["1000", "users"]]
 
 
-@pytest.mark.parametrize("store_is", ["refusing", "hanging", "slow", "403", "503"])
+@pytest.mark.parametrize("store_is", MISBEHAVIOURS)
 def test_a_failover_does_not_know_the_store(database: Installation, store: ObjectStore, nodes_may_break: Breakable, figure: list[str], store_is: str) -> None:
     """And afterwards nothing is missing in the archive: the new primary sends what the old one has not sent."""
     with store.misbehaving(store_is):
