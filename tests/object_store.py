@@ -78,7 +78,7 @@ class ObjectStore:
             "-s3",
             f"-s3.config={config}",
         ]
-        command += [f"-s3.port={self.port}", f"-s3.port.grpc={free_port()}", "-s3.iam=false", "-master.volumeSizeLimitMB=64", "-volume.max=50"]
+        command += [f"-s3.port={self.port}", f"-s3.port.grpc={free_port()}", "-s3.iam=false", "-master.volumeSizeLimitMB=64", "-volume.max=200"]
         # These would listen on ports of their own, so that there could be one store only; and it would report to its makers.
         command += ["-s3.port.iceberg=0", "-s3.port.lance=0", "-master.telemetry=false"]
         with (self.folder / "log").open("ab") as log:

@@ -26,8 +26,11 @@ from tests.postgres_live.archives import Archive, archives, restored, saving, wa
 from tests.postgres_live.servers import Postgres, PostgresFactory, running_servers
 from tools.bench import percentile
 
-SCALES = 10, 50
-"""Of pgbench: 150 and 750 MB."""
+MEGABYTES = 1500, 2600
+"""The sizes at which the goals were set."""
+ROW = "SELECT n, repeat('x', 60), encode(sha512(int4send(n)) || sha512(int4send(-n)), 'hex')"
+ROWS_PER_MEGABYTE = 2800
+"""zstd makes two fifths of such rows. Those of pgbench are nearly all blanks."""
 SEGMENTS, ONE_BY_ONE = 32, 6
 """WAL segments of 16 MiB that the archive sends, and that Barman's command does."""
 RPO = 2
@@ -44,7 +47,7 @@ def measure(rounds: int, only: str) -> list[str]:
     """
     rows = [*HEADER]
     with contextmanager(running_servers)() as make, contextmanager(running_store)() as store, archives() as archive_of:
-        steps: list[Callable[[], Iterator[Row]]] = [partial(base_backup, make, store, archive_of, scale) for scale in SCALES]
+        steps: list[Callable[[], Iterator[Row]]] = [partial(base_backup, make, store, archive_of, size) for size in MEGABYTES]
         steps += [partial(segments, make, store, archive_of), partial(killed, make, store, archive_of, rounds), partial(followed, make, store, archive_of)]
         for step in steps:
             if re.search(only, step.func.__name__):  # type: ignore[attr-defined]
@@ -55,11 +58,17 @@ def measure(rounds: int, only: str) -> list[str]:
 Row = tuple[str, str, str, str]
 
 
-def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[..., Archive], scale: int) -> Iterator[Row]:
+def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[..., Archive], megabytes: int) -> Iterator[Row]:
     """Both directions, and the same files through tar and zstd."""
     server = make()
-    server.run(["pgbench", "-i", "-q", "-s", str(scale), "-h", server.socket_dir, "-U", "postgres", "postgres"])
-    archive = saving(archive_of, server, store, f"scale-{scale}")
+    server.psql(f"CREATE TABLE t AS {ROW} FROM generate_series(1, 0) AS n")
+    rows = 100 * ROWS_PER_MEGABYTE
+    for part in range(megabytes // 100):
+        server.psql(f"INSERT INTO t {ROW} FROM generate_series({part * rows + 1}, {(part + 1) * rows}) AS n")
+    server.psql("VACUUM t")
+    server.psql("CHECKPOINT")
+    os.sync()
+    archive = saving(archive_of, server, store, f"size-{megabytes}")
     (said,) = [event for event in events(archive) if event["message"] == "is good"]
     size = f"{said['bytes'] / 1e6:.0f} MB"
     archive.stop()
@@ -67,7 +76,7 @@ def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[
 
     with tempfile.TemporaryDirectory(dir=server.data_dir.parent) as folder:
         packed = f"{folder}/packed"
-        there = timed(f"tar -C {server.data_dir} -cf - . | zstd -q -T2 -o {packed}")
+        there = timed(f"tar -C {server.data_dir} --exclude=pg_wal -cf - . | zstd -q -1 -T2 -o {packed}")
         back = timed(f"mkdir {folder}/data && zstd -q -dc {packed} | tar -C {folder}/data -xf -")
     yield f"base backup of {size}", f"{said['seconds']:.1f} s", f"`tar \\| zstd`: {there:.1f} s", f"{said['seconds'] / there:.1f}"
 
@@ -75,7 +84,7 @@ def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[
     other.stop()
     shutil.rmtree(other.data_dir)
     to = archive_of(other)
-    to.declare(store, cluster={}, identity="new", restore={"server": f"scale-{scale}", "target": {"kind": "latest", "value": "", "backup": ""}})
+    to.declare(store, cluster={}, identity="new", restore={"server": f"size-{megabytes}", "target": {"kind": "latest", "value": "", "backup": ""}})
     to.start()
     seconds = timed(f"{to.command} restore")
     to.stop()
@@ -195,6 +204,7 @@ def writing(server: Postgres) -> Iterator[None]:
 
 def timed(command: str) -> float:
     """Seconds that a line for the shell takes."""
+    os.sync()  # what the last one wrote
     began = time.monotonic()
     subprocess.run(command, shell=True, check=True, env={**os.environ, **ENVIRONMENT}, capture_output=True)
     return time.monotonic() - began
