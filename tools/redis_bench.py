@@ -9,11 +9,13 @@ import re
 import statistics
 
 from tests.cluster import breakable, ha_redis, redis_charts
-from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, MOVE, ROLLOUT, Outcome
+from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, MOVE, PLAIN_MOVE, ROLLOUT, Outcome
 from tools.bench import percentile
 
 NAMESPACE = "redis-bench"
-FAULTS = DELETE, MOVE, DRAIN, ROLLOUT, KILL, EMPTY, FREEZE, CUT, CRASH, FREEZE_API
+FAULTS = DELETE, MOVE, DRAIN, ROLLOUT, KILL, EMPTY, FREEZE, CUT, CRASH, FREEZE_API, PLAIN_MOVE
+WITH_HOOK = DELETE, DRAIN, ROLLOUT
+"""In the other faults no preStop hook runs."""
 HEADER = (
     "| event | rounds | gap median | p95 | acknowledged, then lost | confirmed by `WAIT 1`, then lost | messages missed | acknowledged after its return |",
     "|---|---|---|---|---|---|---|---|",
@@ -45,7 +47,7 @@ def measure(rounds: int, only: str) -> tuple[list[str], str]:
 def events() -> dict[str, tuple[ha_redis.Fault, str | None]]:
     """Each fault, and the charts' handovers last: the members keep that hook."""
     plain: dict[str, tuple[ha_redis.Fault, str | None]] = {fault.name: (fault, None) for fault in FAULTS}
-    return plain | {f"{DELETE.name}, {way}": (DELETE, first) for way, first in redis_charts.WAYS.items()}
+    return plain | {f"{fault.name}, {way}": (fault, first) for way, first in redis_charts.WAYS.items() for fault in WITH_HOOK}
 
 
 def row(name: str, fault: ha_redis.Fault, found: list[Outcome]) -> str:

@@ -11,6 +11,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -215,13 +216,13 @@ def _empty(redis: Redis, primary: str, tool: Breakable) -> Heal:
     return _kill(redis, primary, tool)
 
 
-def _move(redis: Redis, primary: str, _tool: Any) -> Heal:
+def _move(redis: Redis, primary: str, _tool: Any, how: Sequence[str] = ("COORDINATED",)) -> Heal:
     """As a person does it, at any Sentinel. No pod stops."""
     address = next(pod["status"]["podIP"] for name, pod in sorted(redis.pods().items()) if name != primary)
 
     def begins() -> bool:
         with closing(Client((address, 26379), redis.inner, redis.tls(), 5)) as sentinel:
-            return sentinel.call("SENTINEL", "FAILOVER", redis.name, "COORDINATED") == "OK"
+            return sentinel.call("SENTINEL", "FAILOVER", redis.name, *how) == "OK"
 
     kube.poll("Sentinel begins", begins, 60)
     time.sleep(QUIET_SECONDS)
@@ -289,6 +290,7 @@ DELETE = Fault("pod deleted", _delete, planned=True, breaks=False)
 DRAIN = Fault("node drained", _drain, lasts=5, planned=True, breaks=False)
 ROLLOUT = Fault("rolling update", _rollout, planned=True, breaks=False)
 MOVE = Fault("primary moved by hand", _move, planned=True, breaks=False)
+PLAIN_MOVE = Fault("primary moved by hand, without `COORDINATED`", partial(_move, how=()), planned=True, breaks=False)
 KILL = Fault("server killed", _kill)
 EMPTY = Fault("server back without data", _empty)
 FREEZE = Fault("pod frozen", _freeze, lasts=8)

@@ -197,11 +197,9 @@ def test_members_come_and_go(redis: Redis, tool: Breakable, figure: list[str]):
     """From three to five, and back with a new template. Those that stay forget the others, and at every moment a Sentinel could replace the primary."""
     redis.wait_healthy()
 
-    def forgotten() -> bool:
-        told = {
-            pod: [redis.ask(pod, "sentinel", kind, redis.name, program="sentinel").count("runid") for kind in ("replicas", "sentinels")] for pod in redis.pods()
-        }
-        assert all(counts == [2, 2] for counts in told.values()), told
+    def forgotten(*kinds: str) -> bool:
+        told = {pod: [redis.ask(pod, "sentinel", kind, redis.name, program="sentinel").count("runid") for kind in kinds] for pod in redis.pods()}
+        assert all(set(counts) == {2} for counts in told.values()), told
         return True
 
     with writers(redis, tool).running() as ledger, Watch(redis) as watch:
@@ -211,9 +209,10 @@ def test_members_come_and_go(redis: Redis, tool: Breakable, figure: list[str]):
         kube.apply(redis.manifests())
         kube.kubectl("rollout", "restart", f"statefulset/{redis.name}", "-n", redis.namespace)
         began = time.monotonic()
-        kube.poll("the others are forgotten", forgotten, 600)
+        kube.poll("the others are forgotten", lambda: forgotten("sentinels"), 600)
         took = time.monotonic() - began
         ha_redis.wait_replaced(redis)
+        kube.poll("the addresses of the replaced pods are forgotten", lambda: forgotten("replicas", "sentinels"), 600)
     lost = ledger.lost()
     figure.append(f"{ha_redis.line('three members, five, three', ledger, lost)}; forgotten after {took:.0f} s")
     assert lost == []

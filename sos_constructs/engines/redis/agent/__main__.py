@@ -85,6 +85,7 @@ def run(pod: Pod, folders: Folders, port: int) -> None:
     signal.signal(signal.SIGTERM, lambda _number, _frame: stop.set())
     serve(metrics, port, stale_after=STANDSTILL)
     threading.Thread(target=keep, args=("member", metrics, own.look), kwargs={"wait": own.hold.rest}, daemon=True).start()
+    threading.Thread(target=keep, args=("events", metrics, lambda: own.events.listen(own.declared.watcher(own.sentinel.socket)), 0), daemon=True).start()
     threading.Thread(target=own.hold.watch, daemon=True).start()
     threading.Thread(target=keep, args=("labels", metrics, Labels(own, lambda: kube, port).look), daemon=True).start()
     steps = [

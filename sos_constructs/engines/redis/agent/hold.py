@@ -31,6 +31,8 @@ class Hold:
         """Members whose Sentinels answered before."""
         self.woke = threading.Event()
         """Set when the agent itself stood still, and so the whole pod."""
+        self.due = threading.Event()
+        """Set when the next look must not wait."""
         self._since: float | None = None
 
     @property
@@ -40,7 +42,8 @@ class Hold:
 
     def rest(self, seconds: float) -> None:
         """Wait until the next look."""
-        self._sleep(self.woke.wait, seconds)
+        self._sleep(self.due.wait, seconds)
+        self.due.clear()
 
     def watch(self) -> None:
         """Sleep again and again, in a thread of its own: a look may be under way when the pod stands still."""
@@ -52,6 +55,7 @@ class Hold:
         wait(seconds)
         if time.monotonic() - began - seconds > OVERSLEPT_SECONDS:
             self.woke.set()
+            self.due.set()
 
     def begin(self, view: View) -> None:
         """The primary did not answer, or the whole pod stood still.

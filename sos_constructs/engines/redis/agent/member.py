@@ -16,6 +16,7 @@ from sos_constructs.runtime.loop import NotYet
 
 from . import configuration, decide
 from .declared import PORT, Declared, Folders, Pod
+from .events import Events
 from .gate import Gate
 from .hold import PAUSE, UNPAUSE, Hold
 from .resp import Door, Refused, Unreachable, accepts, ask
@@ -24,7 +25,7 @@ from .view import Known, Member, Server, View, Word
 INTERVAL = 0.2
 """Seconds between two looks at the own server and its Sentinel."""
 HANDOVER_INTERVAL = 0.02
-"""The same while this member hands over: clients wait."""
+"""The same while this member hands over, or Sentinel replaces the primary: clients wait."""
 WHOLE_INTERVAL = 1.0
 """Seconds between two looks at the mounted files, and at all that the own Sentinel says. In between it is only asked whom it names."""
 LEADER_INTERVAL = 1.0
@@ -68,6 +69,7 @@ class Own:
         """Address → the members' one password, where its server was seen to accept that: it is not asked again."""
         self._read = self._looked = self._handing_over = 0.0
         self.hold = Hold()
+        self.events = Events(self.hold.due)
 
     def look(self) -> float:
         """One round: look, decide, act. Returns the seconds until the next one."""
@@ -87,7 +89,7 @@ class Own:
                 self._read = time.monotonic()
                 self.declared = Declared(self.folders)
         hands_over = self.gives_way and self.view.own.server is not None and self.view.own.server.leads
-        return HANDOVER_INTERVAL if hands_over else INTERVAL
+        return HANDOVER_INTERVAL if hands_over or self.events.failover else INTERVAL
 
     @property
     def gives_way(self) -> bool:

@@ -6,7 +6,7 @@ import socket
 import ssl
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass, replace
 from typing import Any, BinaryIO
 
@@ -78,6 +78,11 @@ class Line:
             raise Refused(f"{self.door.address}: {words[0]}", answer.code)
         return answer
 
+    def receive(self, until: float) -> Any:
+        """What the server sends next, without a question."""
+        self._connection.settimeout(_left(until))
+        return _answer(self._answers)
+
     def leave(self, words: Sequence[object]) -> None:
         """Send a command whose answer nobody reads, and wait for nothing."""
         with suppress(OSError):
@@ -113,6 +118,20 @@ def ask(door: Door, *commands: Sequence[object], seconds: float = 1.0, last: Seq
             return _answers(line, commands, until, last)
         finally:
             line.close()
+
+
+def subscribe(door: Door, channels: Sequence[str], seconds: float) -> Iterator[str]:
+    """The channel of each message.
+
+    :raises Unreachable: after so many seconds, or when the connection ends.
+    """
+    until = time.monotonic() + seconds
+    with _in_time(door), closing(Line(door, until)) as line:
+        line.call(("SUBSCRIBE", *channels), until)
+        while True:
+            kind, channel, _ = line.receive(until)
+            if kind == "message":
+                yield channel
 
 
 class Lines:
