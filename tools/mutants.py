@@ -20,7 +20,8 @@ from typing import NamedTuple
 import pytest
 
 ROOT = Path(__file__).resolve().parent.parent
-POSTGRES, REDIS, KUBE = "tests/engines/postgres/test_*.py", "tests/engines/redis/test_construct.py", "tests/kube"
+POSTGRES, KUBE = "tests/engines/postgres/test_*.py", "tests/kube"
+REDIS = "tests/engines/redis/test_agreement.py tests/engines/redis/test_construct.py"
 BUILDERS = {
     "sos_constructs/engines/postgres": (POSTGRES, "configmaps contents monitoring network rbac services statefulset storage tls"),
     "sos_constructs/engines/redis": (REDIS, "configmaps contents monitoring network rbac services statefulset storage tls"),
