@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import Any
 
 from sos_constructs.core.apply_limit import LAST_APPLIED
@@ -45,8 +46,8 @@ def applied(old: Manifest, new: Manifest) -> tuple[Manifest, Manifest]:
     metadata = {**new["metadata"], "annotations": mapping(get(new, "metadata", "annotations"))}  # kubectl adds one, so those of others stay
     owned = _owned(old)
     if isinstance(metadata.get("finalizers"), list):  # merged as a set
-        gone = {*words(get(owned, "metadata", "finalizers"))} | {*words(metadata["finalizers"])}
-        metadata["finalizers"] = [*metadata["finalizers"], *(name for name in words(get(live, "metadata", "finalizers")) if name not in gone)]
+        declared = {*words(get(owned, "metadata", "finalizers"))} | {*words(metadata["finalizers"])}
+        metadata["finalizers"] = [*metadata["finalizers"], *(name for name in words(get(live, "metadata", "finalizers")) if name not in declared)]
     after = stored(_merge({**new, "metadata": metadata}, owned, live, kind))
     if kind == "core.v1.Pod" and (priority := get(live, "spec", "priority")) is not None:  # plugin/pkg/admission/priority, admitPod
         after = {**after, "spec": {"priority": priority, **mapping(after.get("spec"))}}
@@ -70,10 +71,10 @@ def _second(manifest: Manifest) -> Manifest:
 def _owned(old: Manifest) -> Manifest:
     """What the last ``kubectl apply`` set: of an object from a cluster, its annotation says it."""
     note = get(old, "metadata", "annotations", LAST_APPLIED)
-    try:
-        found = json.loads(note) if isinstance(note, str) else note.fields if isinstance(note, Hidden) else None
-    except ValueError:
-        found = None
+    found = note.fields if isinstance(note, Hidden) else None
+    if isinstance(note, str):
+        with suppress(ValueError):
+            found = json.loads(note)
     return found if isinstance(found, Mapping) else {} if get(old, "metadata", "uid") else old
 
 

@@ -147,7 +147,7 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "runs later": lambda c: hooks.is_hook(c.new) and not hooks.runs(c.new),
     "taken away again": lambda c: bool(c.old and c.new) and hooks.taken_away(c.old, c.new) and c.key.kind not in ("Job", "Pod"),  # which have run by then
     "was a hook": lambda c: hooks.is_hook(c.old),
-    "was set by the cluster": lambda c: c.before == FILLED and c.key.kind != "Job",  # of which it is certain
+    "was set by the cluster": lambda c: c.before == FILLED and c.key.kind != "Job",  # a Job always has these fields, so its own rows apply
     "was kept": lambda c: hooks.kept(c.old),
     "was immutable": lambda c: get(c.old, "immutable") is True and not _new_name(c) and not _created_again(c),
     "was not there": lambda c: c.before is MISSING,

@@ -45,6 +45,7 @@ def with_cleared(live: Manifest, old: Manifest, new: Manifest) -> Manifest:
 
 
 def _marked(live: Any, old: Any, new: Any, path: Sequence[str]) -> Any:
+    """For one field. It is cleared when it, or a field above it, becomes null or leaves the manifest."""
     name, *below = path
     if name == "[]":
         return [_marked(item, _same(item, old), _same(item, new), below) for item in live] if isinstance(live, list) else live
