@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import signal
 import subprocess
 import time
@@ -56,6 +57,29 @@ def test_a_primary_hands_over_while_another_member_is_gone(installation: Members
         member.create()
     drills.healthy(installation)
     assert leads
+
+
+def test_after_a_failover_one_sentinel_alone_begins_no_election(installation: Members):
+    """It would count the old answer of another one that the primary is down. A primary that is replaced while it takes writes loses some."""
+    first = drills.healthy(installation)
+    time.sleep(drills.SETTLED_SECONDS)
+    others = [member for member in installation.all if member != first]
+    first.delete(grace=False)
+    until(lambda: any(member.leads() for member in others))
+    first.create()
+    drills.healthy(installation)
+
+    def said(question: str) -> str:
+        return "".join(member.ask("sentinel", question, "redis", program="sentinel") for member in others)
+
+    until(lambda: "master_down" not in said("sentinels") and said("ckquorum").count("OK 3") == 2)
+    before = re.findall(r"voted-leader-epoch\s+(\d+)", said("sentinels"))
+    assert before
+    for member in others:
+        for user, misses in (("nobody", True), ("sentinel", False)):
+            member.ask("sentinel", "set", "redis", "auth-user", user, program="sentinel")
+            until(lambda misses=misses: ("s_down" in said("primary")) is misses)  # type: ignore[misc]
+    assert re.findall(r"voted-leader-epoch\s+(\d+)", said("sentinels")) == before
 
 
 def test_a_sentinel_that_stood_still_helps_to_replace_the_primary(installation: Members):

@@ -35,13 +35,15 @@ class Asked:
         self.refuses: set[str] = set()
         self.sentinel_knows: list[str] = []
         self.flags, self.silent = "master", "100"
+        self.peer = "sentinel"
 
     def __call__(self, door: Door, *commands: Any, seconds: float = 1) -> list[Any]:
         self.commands += commands
         if commands[0][:2] == ("CONFIG", "SET") and commands[0][2] in self.refuses:
             raise Refused("CONFIG", "ERR")
         primary = ["flags", self.flags, "last-ok-ping-reply", self.silent, "down-after-milliseconds", "1000"]
-        answers = {"REPLICAS": [["name", "x", "ip", address] for address in self.sentinel_knows], "PRIMARY": primary}
+        replicas = [["name", "x", "ip", address] for address in self.sentinel_knows]
+        answers = {"REPLICAS": replicas, "SENTINELS": [["ip", B, "flags", self.peer]], "PRIMARY": primary}
         return [answers.get(words[1], []) for words in commands]
 
     def take(self) -> list[tuple[Any, ...]]:
@@ -162,6 +164,14 @@ def test_sentinel_forgets_a_member_that_is_gone_and_not_one_that_is_new(own: Own
         clock[0] = now
         step()
         assert (reset in asked.take()) is forgets, now
+
+
+@pytest.mark.parametrize(("flags", "forgets"), [("master", True), ("master,s_down", False), ("master,failover_in_progress", False)])
+def test_sentinel_forgets_out_of_turn_that_another_one_missed_a_primary_that_answers(own: Own, flags: str, forgets: bool):
+    asked = Asked()
+    asked.flags, asked.peer = flags, "sentinel,master_down"
+    Watcher(own, asked, lambda: TURN_SECONDS)()
+    assert (("SENTINEL", "RESET", "redis") in asked.take()) is forgets
 
 
 @pytest.mark.parametrize(("flags", "silent"), [("master,s_down", "100"), pytest.param("master", "1500", id="in TILT mode")])

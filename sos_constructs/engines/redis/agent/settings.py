@@ -110,6 +110,9 @@ class Watcher:
     def _forget(self, door: Door) -> None:
         """Sentinel counts members that are gone among those whose majority decides, until it forgets all and finds those that are there.
 
+        Valkey 9.1 also keeps another Sentinel's answer that the primary is down, even after a failover. With it one Sentinel alone has a quorum,
+        and replaces a primary that takes writes. That loses confirmed writes, so it does not wait for this member's turn.
+
         The primary names the replicas. While it is lost, a Sentinel that forgets could not replace it any more.
         """
         own, name, now = self._own, self._own.pod.installation, self._clock()
@@ -118,7 +121,12 @@ class Watcher:
         gone = {_read(each)["ip"] for each in (*replicas, *sentinels)} - {own.pod.address, *(member.address for member in own.known.others)}
         self._gone = {address: self._gone.get(address, now) for address in gone}
         forgotten = sorted(address for address, since in self._gone.items() if now - since >= GONE_SECONDS)
-        if forgotten and _answers(_read(primary)) and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
+        if not _answers(_read(primary)):
+            return
+        if any("master_down" in _read(each)["flags"] for each in sentinels):
+            self._ask(door, ("SENTINEL", "RESET", name))
+            log("info", "sentinel", "forgets old answers that the primary is down")
+        elif forgotten and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
             self._ask(door, ("SENTINEL", "RESET", name))
             log("info", "sentinel", "forgets members that are gone", addresses=forgotten)
 
