@@ -290,7 +290,8 @@ def test_manifests_of_the_wrong_shape_do_not_break_it(wrong: Any):
                 graph = build(sides[1], details=True, rights=True)
                 assert all(isinstance(text, str) for node in graph.nodes for text in (node.title, *node.details))
                 result = review(*sides)
-                assert bool(result.objects) is (changed != made)
+                kept = path[-1] == "serviceAccountName" and wrong is None  # the API server takes it from the field serviceAccount
+                assert bool(result.objects) is (changed != made and not kept)
                 list(render.text(result))
                 list(render.text(review(*sides[::-1])))
 
