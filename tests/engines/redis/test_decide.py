@@ -234,3 +234,9 @@ def test_when_that_one_is_missing_the_one_that_wrote_last_leads():
 def test_a_single_member_appoints_itself_at_once():
     own = Member("redis-0", A, waits="empty")
     assert decide.appoints(View(own), wanted=1, persistent=True, seconds=0)
+
+
+@pytest.mark.parametrize(("silent", "word", "drops"), [(True, None, True), (False, None, False), (True, Word(A, 1), False)])
+def test_a_primary_drops_silent_replicas_only_when_nobody_answers(silent: bool, word: Word | None, drops: bool):
+    view = View(Member("redis-0", A, Server("run", leads=True, replicas_silent=silent)), (Member("redis-1", B, word=word),))
+    assert (decide.DropReplicas() in decide.acts(view)) is drops

@@ -59,6 +59,21 @@ def test_a_primary_hands_over_while_another_member_is_gone(installation: Members
     assert leads
 
 
+def test_a_primary_that_is_cut_off_closes_the_connections_of_its_replicas(installation: Members):
+    """A late word of theirs would let it take writes when the network is back."""
+    primary = drills.healthy(installation)
+    time.sleep(drills.SETTLED_SECONDS)
+    primary.ask("config", "set", "repl-timeout", "3600")  # so that the server does not close them
+    primary.cut(True)
+    try:
+        until(lambda: "connected_slaves:0" in primary.ask("info", "replication"))
+        until(lambda: any(member.leads() for member in installation.all if member != primary))
+    finally:
+        primary.cut(False)
+        primary.ask("config", "set", "repl-timeout", "60")
+    drills.healthy(installation)
+
+
 def test_after_a_failover_one_sentinel_alone_begins_no_election(installation: Members):
     """It would count the old answer of another one that the primary is down. A primary that is replaced while it takes writes loses some."""
     first = drills.healthy(installation)

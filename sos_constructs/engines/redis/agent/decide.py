@@ -74,6 +74,11 @@ class AskReplicas:
 
 
 @dataclass(frozen=True)
+class DropReplicas:
+    """Close the connections of the replicas of a primary that is cut off. What they sent last may arrive after the cut, and it would take writes again."""
+
+
+@dataclass(frozen=True)
 class TakeWrites:
     """Let the own server, which stood still, take writes again."""
 
@@ -85,7 +90,7 @@ class Leave:
     handed_over: bool
 
 
-Act = Union[StartServer, StartSentinel, StopSentinel, Follow, BecomeElectable, Lead, HandOver, AskReplicas, TakeWrites, Leave]  # noqa: UP007 (the agent keeps to Python 3.9)
+Act = Union[StartServer, StartSentinel, StopSentinel, Follow, BecomeElectable, Lead, HandOver, AskReplicas, DropReplicas, TakeWrites, Leave]  # noqa: UP007 (the agent keeps to Python 3.9)
 
 
 def acts(view: View) -> Iterator[Act]:
@@ -105,6 +110,8 @@ def acts(view: View) -> Iterator[Act]:
         yield Follow(primary.address)
     if server and server.pauses:
         yield AskReplicas()
+    if server and server.leads and server.replicas_silent and _is_cut_off(view):
+        yield DropReplicas()
     if server and view.held is not None and (not server.leads or view.held > HOLD_SECONDS or _is_undisputed(view)):
         yield TakeWrites()
     yield from _sentinel(view)
@@ -113,6 +120,11 @@ def acts(view: View) -> Iterator[Act]:
 def _is_appointed(view: View, start: str) -> bool:
     """Whether the record says that this start leads, and no election has come after it."""
     return start == view.record.start and view.newest.epoch == view.record.epoch
+
+
+def _is_cut_off(view: View) -> bool:
+    """A replica that loads a copy is silent too, but its pod answers."""
+    return bool(view.others) and not any(member.server or member.word for member in view.others)
 
 
 def _is_replaced(view: View, server: Server, primary: Member) -> bool:

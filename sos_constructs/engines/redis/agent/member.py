@@ -32,13 +32,10 @@ LEADER_INTERVAL = 1.0
 """Seconds between two looks of a primary at the others: after a network cut it learns in this time that it was replaced."""
 ANSWER_SECONDS = 0.5
 """How long a server or a Sentinel may take to answer."""
-
 SILENT_SECONDS = 5
 """After so long without a word from its primary a replica's agent looks for it. Each Sentinel says something through the primary every two seconds."""
-
 OUT_OF_SERVICE_SECONDS = 3.0
 """How long after a member has lost the primary's label new clients may still come to it: each node's kube-proxy needs a second or two."""
-
 GIVES_WAY_SECONDS = 3.0
 """How long a primary goes without its label after Sentinel has begun a handover. It takes one to two; after that it has failed, and clients come back."""
 
@@ -227,6 +224,8 @@ class Own:
                 with suppress(Unreachable, Refused):
                     # replication.c: a replica then writes to its primary at once, whoever asks
                     self._ask(self.declared.server(member.address), ("REPLCONF", "GETACK", "*"), seconds=ANSWER_SECONDS)
+        elif isinstance(act, decide.DropReplicas):
+            self._own(("CLIENT", "KILL", "TYPE", "replica"))
         elif isinstance(act, decide.TakeWrites):
             if self.view.own.server and self.view.own.server.leads:
                 log("info", "server", "takes writes again after it stood still")

@@ -29,6 +29,8 @@ class Server:
     """It leads, and takes no writes until the replica that is to succeed it has confirmed all of them."""
     silent: int = 0
     """Seconds since a replica has heard from its primary. Its connection counts as up for a minute after the primary's node has crashed."""
+    replicas_silent: bool = False
+    """Replicas count as connected, but none has answered within ``min-replicas-max-lag``."""
 
     @classmethod
     def of(cls, info: str) -> Server:
@@ -42,7 +44,8 @@ class Server:
         silent = max(0, int(said.get("master_last_io_seconds_ago", "0")))
         pauses = said.get("master_failover_state") == "waiting-for-sync"
         electable = said.get("slave_priority") != "0"
-        return cls(said["run_id"], leads, said.get("master_host", ""), linked and loaded, offset, loaded, has_data, electable, pauses, silent)
+        replicas_silent = said.get("min_slaves_good_slaves") == "0" and said.get("connected_slaves") != "0"
+        return cls(said["run_id"], leads, said.get("master_host", ""), linked and loaded, offset, loaded, has_data, electable, pauses, silent, replicas_silent)
 
 
 @dataclass(frozen=True)
