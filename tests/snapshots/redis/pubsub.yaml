@@ -340,7 +340,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: redis
-        sos-constructs/agent-digest: sha256:6f360deebb374f59184e2630d62edd5e66f7ce5fb308149051404ed6e9860566
+        sos-constructs/agent-digest: sha256:3201cacf73ddc96211f0dd45f6b30c58f1cd07213215780eaebde43abc379bf5
         sos-constructs/restart-checksum: 0bdc2085ccee27a5149b2630c5f04567fb0d19df414dffdfc700dae63e9e8308
       labels:
         app.kubernetes.io/instance: redis-pubsub
@@ -504,7 +504,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:6f360deebb374f59184e2630d62edd5e66f7ce5fb308149051404ed6e9860566
+              value: sha256:3201cacf73ddc96211f0dd45f6b30c58f1cd07213215780eaebde43abc379bf5
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CONFIG_DIR
@@ -615,7 +615,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:6f360deebb374f59184e2630d62edd5e66f7ce5fb308149051404ed6e9860566
+              value: sha256:3201cacf73ddc96211f0dd45f6b30c58f1cd07213215780eaebde43abc379bf5
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CONFIG_DIR
@@ -675,7 +675,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: redis-pubsub-agent-6f360deebb
+            name: redis-pubsub-agent-3201cacf73
           name: agent-archive
         - configMap:
             defaultMode: 292

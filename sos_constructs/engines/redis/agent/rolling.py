@@ -14,8 +14,10 @@ from sos_constructs.runtime.log import log
 from sos_constructs.runtime.progress import Progress
 from sos_constructs.runtime.works import has_reported
 
+from .configuration import quorum
 from .decide import holds
 from .member import Own
+from .view import Word
 
 
 @dataclass(frozen=True)
@@ -36,12 +38,12 @@ class Pod:
         return cls(metadata["name"], metadata["labels"].get("controller-revision-hash") != revision, ready, has_reported(metadata.get("annotations", {})))
 
 
-def next_pod(own: str, wanted: Sequence[str], pods: Sequence[Pod], in_sync: Collection[str], peers: int) -> tuple[str, str]:
+def next_pod(own: str, wanted: Sequence[str], pods: Sequence[Pod], in_sync: Collection[str], words: Collection[Word]) -> tuple[str, str]:
     """Which pod to replace now, and why; an empty name for waiting, two empty texts when every pod has the new template.
 
     :param own: this pod, which is the primary's.
     :param in_sync: the members that have the primary's data.
-    :param peers: the most other Sentinels that one of them counts. While it counts removed members, those that stay are its only majority.
+    :param words: of the Sentinels. While one counts removed members, those that stay are its only majority.
     """
     there = {pod.name: pod for pod in pods}
     old = [there[name] for name in reversed(wanted) if name in there and there[name].is_old]
@@ -57,8 +59,10 @@ def next_pod(own: str, wanted: Sequence[str], pods: Sequence[Pod], in_sync: Coll
             return "", f"the agent of {name} has not reported yet that its code works"
         if name not in in_sync:
             return "", f"{name} has not copied the primary's data yet"
-    if peers >= len(wanted):
+    if any(word.peers >= len(wanted) for word in words):
         return "", "a Sentinel has not forgotten the members that were removed yet"
+    if any(word.quorum > quorum(len(wanted)) for word in words):  # as the primary it would need all replicas for each write, too
+        return "", "the kubelet has not brought every member the new number of members yet"
     replica = next((pod.name for pod in old if pod.name != own), "")
     return (replica, "a replica with an old template") if replica else (own, "the primary has an old template, and all others have the new one")
 
@@ -86,8 +90,8 @@ class Rolling:
         pods = [Pod.read(item, revision) for item in kube.pod_objects(dict(own.declared.labels))]
         in_sync = {member.name for member in own.view.members if member.server and member.server.in_sync}
         wanted = [f"{name}-{number}" for number in range(stateful_set["spec"]["replicas"])]
-        peers = max((member.word.peers for member in own.view.members if member.word), default=0)
-        pod, reason = next_pod(own.pod.name, wanted, pods, in_sync, peers)
+        words = [member.word for member in own.view.members if member.word]
+        pod, reason = next_pod(own.pod.name, wanted, pods, in_sync, words)
         if pod:
             try:
                 kube.evict(pod)

@@ -55,12 +55,14 @@ class Word:
     :param primary: address of the primary; of the record, where its pod has none, empty.
     :param doubts: this Sentinel does not reach the primary, or is replacing it.
     :param peers: how many other Sentinels it counts for a majority.
+    :param quorum: how many Sentinels it needs to agree.
     """
 
     primary: str
     epoch: int
     doubts: bool = False
     peers: int = 0
+    quorum: int = 0
 
     @classmethod
     def of(cls, before: Sequence[str], address: Sequence[str], after: Sequence[str]) -> Word | None:
@@ -73,8 +75,8 @@ class Word:
         """
         first, last = (dict(zip(answer[::2], answer[1::2], strict=True)) for answer in (before, after))
         doubts = not {"s_down", "o_down", "failover_in_progress"}.isdisjoint(last.get("flags", "").split(","))
-        peers = int(last.get("num-other-sentinels", 0))
-        return cls(address[0], int(last["config-epoch"]), doubts, peers) if first["config-epoch"] == last["config-epoch"] else None
+        peers, quorum = int(last.get("num-other-sentinels", 0)), int(last.get("quorum", 0))
+        return cls(address[0], int(last["config-epoch"]), doubts, peers, quorum) if first["config-epoch"] == last["config-epoch"] else None
 
 
 @dataclass(frozen=True)
