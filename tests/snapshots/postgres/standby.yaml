@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:a8ee9e931deb9378efcbe7a82d2d166550c56b9a4b9adc1832f21d55d66ba913
+              value: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-a8ee9e931d
+            name: postgres-archive-a98fcae291
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

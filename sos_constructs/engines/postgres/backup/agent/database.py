@@ -46,6 +46,7 @@ PINNED = (
     "local_preload_libraries=",
     "client_encoding=UTF8",
     "default_transaction_read_only=off",
+    "idle_session_timeout=0",
     "statement_timeout=30s",
     "lock_timeout=5s",
     "synchronous_commit=local",
