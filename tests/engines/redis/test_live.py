@@ -91,9 +91,10 @@ def test_after_a_failover_one_sentinel_alone_begins_no_election(installation: Me
     before = re.findall(r"voted-leader-epoch\s+(\d+)", said("sentinels"))
     assert before
     for member in others:
-        for user, misses in (("nobody", True), ("sentinel", False)):
-            member.ask("sentinel", "set", "redis", "auth-user", user, program="sentinel")
-            until(lambda misses=misses: ("s_down" in said("primary")) is misses)  # type: ignore[misc]
+        member.ask("sentinel", "set", "redis", "auth-user", "nobody", program="sentinel")
+        until(lambda: "s_down" in said("primary"))
+        member.ask("sentinel", "set", "redis", "auth-user", "sentinel", program="sentinel")
+        until(lambda: "s_down" not in said("primary"))
     assert re.findall(r"voted-leader-epoch\s+(\d+)", said("sentinels")) == before
 
 

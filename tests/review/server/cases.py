@@ -87,7 +87,7 @@ def clearing(sample: str, printed: Object) -> Iterator[Case]:
     """
     for path, value in _filled(stored(printed), samples()[sample], stored(samples()[sample]), ()):
         if path[:2] != ("metadata", "annotations"):
-            yield from (Case(sample, "/".join(step.replace("/", "~1") for step in path), json.dumps(empty)) for empty in (None, type(value)()))
+            yield from (Case(sample, _pointer(path), json.dumps(empty)) for empty in (None, type(value)()))
 
 
 def _filled(live: Any, given: Any, defaulted: Any, path: tuple[str, ...]) -> Iterator[tuple[tuple[str, ...], Any]]:
@@ -154,7 +154,7 @@ def _groups(enums: Mapping[str, Sequence[str]]) -> Iterator[list[Case]]:
         kind = type_of(given)
         assert kind, name
         for path, value, above in _nodes(given, kind, []):
-            where = "/".join(step.replace("/", "~1") for step in path)
+            where = _pointer(path)
             if (path[-1] in ("apiVersion", "kind") and len(path) == 1) or path == ["metadata", "name"] or path == ["metadata", "namespace"]:
                 continue
             if path != ["metadata"]:
@@ -180,6 +180,10 @@ def _groups(enums: Mapping[str, Sequence[str]]) -> Iterator[list[Case]]:
                 yield [Case(name, where, json.dumps(other)) for other in values(_named(path), value, words)]
                 if isinstance(value, str) and (same := _respelled(value, above)):
                     yield [Case(name, where, json.dumps(text)) for text in same]
+
+
+def _pointer(path: Sequence[str]) -> str:
+    return "/".join(step.replace("/", "~1") for step in path)
 
 
 def _named(path: Sequence[str]) -> str:
