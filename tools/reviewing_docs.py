@@ -73,6 +73,20 @@ The exit code is that of the worst consequence, and 0 below `--fail-on`. The def
 
 It reads YAML and JSON as kubectl does. Tests compare the two.
 
+## Uncertain verdicts
+
+The API server takes some changes in one cluster and refuses them in another. For example, a claim can grow only if it is bound and its class allows it.
+`sosctl diff` marks such a verdict as uncertain. `--live` settles it with objects from the cluster:
+
+```console
+$ kubectl get pvc,sc,pods,jobs,services,crds -A -o yaml | sosctl diff main --live -
+```
+
+Objects match by kind, namespace and name. Give all StorageClasses or none: one that is not listed counts as missing.
+Where CI cannot read the cluster, use `--strict`. An uncertain verdict then has the exit code of `forbidden`.
+
+`sosctl diff` does not know a cluster's quotas, admission policies and webhooks. `kubectl apply --dry-run=server` does.
+
 ## The picture
 
 ![Two namespaces, each with services and their database](../pictures/namespaces.svg)

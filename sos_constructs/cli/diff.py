@@ -58,6 +58,10 @@ def diff(
     fail_on: Annotated[
         Threshold, typer.Option(help="The least consequence that makes the exit code other than 0; 'never': none does.", metavar="CONSEQUENCE")
     ] = Threshold.RESTART,
+    live: Annotated[
+        str | None, typer.Option(help="Objects of the cluster that settle uncertain verdicts: the output of 'kubectl get pvc,sc -A -o yaml'.", metavar="FILE")
+    ] = None,
+    strict: Annotated[bool, typer.Option("--strict", help="For the exit code, count an uncertain verdict as forbidden.")] = False,
 ) -> None:
     """Compare manifests object by object, and say what each change comes to when it is applied.
 
@@ -69,15 +73,18 @@ def diff(
     try:
         if old == new == "-":
             raise ReviewInputError("OLD and NEW cannot both be standard input")
+        if live == "-" and "-" in (old, new):
+            raise ReviewInputError("--live and the manifests cannot both be standard input")
         with progress("Comparing manifests"):
             known: dict[str, Any] = {}
-            result = review(load(old, known=known), load(new, known=known))
+            result = review(load(old, known=known), load(new, known=known), None if live is None else load(live))
     except ReviewInputError as error:
         Console(stderr=True, highlight=False, soft_wrap=True).print(f"sosctl: {error}.", style="red", markup=False)
         raise typer.Exit(UNUSABLE) from None
     _print(result, form)
-    if result.objects and fail_on is not Threshold.NEVER and result.worst >= Consequence[fail_on.name]:
-        raise typer.Exit(result.worst.exit_code)
+    worst = max(result.worst, Consequence.FORBIDDEN) if strict and result.uncertain else result.worst
+    if result.objects and fail_on is not Threshold.NEVER and worst >= Consequence[fail_on.name]:
+        raise typer.Exit(worst.exit_code)
 
 
 def _print(result: Review, form: Format) -> None:

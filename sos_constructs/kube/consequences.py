@@ -56,6 +56,7 @@ class Row:
     :param when: name of a condition in ``CONDITIONS`` (``sosctl diff``), or of the engine's own, that must hold besides.
     :param consequence: what the change comes to.
     :param refused: whether the API server refuses the update; what is called forbidden always is.
+    :param uncertain: name of a condition. Where it holds, the input does not say whether the API server refuses the update.
     :param why: one sentence; ``{readers}`` is replaced by the pods that read a ConfigMap or Secret, ``{meant}`` by a misspelt field and the right one.
     :param source: where that is written.
     """
@@ -68,3 +69,4 @@ class Row:
     source: str
     when: str = ""
     refused: bool = False
+    uncertain: str = ""

@@ -14,6 +14,7 @@ from sos_constructs.core.apply_limit import LAST_APPLIED
 from sos_constructs.kube.reading import get, mapping, words
 from sos_constructs.review.filled import with_cleared
 from sos_constructs.review.model import Hidden, Manifest
+from sos_constructs.review.state import State
 from sos_constructs.review.stored import facts, stored, type_of
 
 #: What stays as it is when it is cleared, also if the last apply set it. Addresses and ports are the server's to give
@@ -32,16 +33,18 @@ _TWINS = {
 _EMPTY: tuple[object, ...] = (None, "", [], 0)
 
 
-def applied(old: Manifest, new: Manifest) -> tuple[Manifest, Manifest]:
+def applied(old: Manifest, new: Manifest, state: State) -> tuple[Manifest, Manifest]:
     """The object as the API server has it, and as it will have it.
 
     :param old: the manifest that was applied, or the object as ``kubectl get`` prints it.
     :param new: the manifest that will be.
+    :param state: has the object as it is now.
     """
-    if type_of(old) != type_of(new):
-        old, new = _second(old), _second(new)
-    live, kind = stored(old), type_of(new)
-    if kind is None or type_of(old) != kind:
+    now = state.given
+    if not type_of(old) == type_of(now) == type_of(new):
+        old, now, new = _second(old), _second(now), _second(new)
+    live, kind = stored(now), type_of(new)
+    if kind is None or type_of(now) != kind:
         return live, stored(new)
     metadata = {**new["metadata"], "annotations": mapping(get(new, "metadata", "annotations"))}  # kubectl adds one, so those of others stay
     owned = _owned(old)
@@ -53,7 +56,7 @@ def applied(old: Manifest, new: Manifest) -> tuple[Manifest, Manifest]:
         after = {**after, "spec": {"priority": priority, **mapping(after.get("spec"))}}
     if live.get("immutable") is True:  # where even an empty map beside none is another content (ValidateConfigMapUpdate, ValidateSecretUpdate)
         after = {**after, **{name: {} for name in ("data", "binaryData") if isinstance(new.get(name), Mapping) and name not in {*live, *after}}}
-    return with_cleared(live, old, new), after
+    return with_cleared(live, new, state), after
 
 
 def _second(manifest: Manifest) -> Manifest:

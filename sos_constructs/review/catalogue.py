@@ -9,6 +9,7 @@ from sos_constructs.registry import Engine, engines
 from sos_constructs.review.catalogue_data import READERS, SECRETS, VALUES
 from sos_constructs.review.catalogue_workloads import FIRST, WORKLOADS
 from sos_constructs.review.rows import ANY
+from sos_constructs.review.state import OLD_CLASS
 
 _APPLY = "Kubernetes documentation, Declarative Management of Kubernetes Objects: apply does not delete; pruning tools do"
 _SERVICE = "pkg/apis/core/validation/validation.go, ValidateServiceUpdate"
@@ -20,9 +21,13 @@ _HOOKS = "Helm documentation, Chart Hooks; Argo CD documentation, Resource Hooks
 _LIVE = "Kubernetes documentation, Controllers: desired state is acted on when it changes"
 
 METADATA = (
+    Row(id="cluster-filled-fixed", kinds=("/PersistentVolumeClaim", "/Pod"), fields=("spec **",), when="may have been set by the cluster", consequence=Consequence.RECREATE, uncertain="state unknown",
+        why="The cluster may have filled this field in. Then it is fixed, and the API server refuses another value: leave the field out, or delete and create the object.", source=_APPLY),
     Row(id="cluster-filled", kinds=ANY, fields=("**",), when="was set by the cluster", consequence=Consequence.RELOAD,
-        why="The cluster may have filled this field in. Then kubectl apply clears it, or is refused: leave the field out, or compare with the output of kubectl get.", source=_APPLY),
-    Row(id="claim-old-class", kinds=("/PersistentVolumeClaim",), fields=("metadata annotations volume.beta.kubernetes.io/storage-class",), consequence=Consequence.FORBIDDEN,
+        why="The cluster may have filled this field in. Then kubectl apply clears it: leave the field out.", source=_APPLY),
+    Row(id="claim-first-class", kinds=("/PersistentVolumeClaim",), fields=("spec storageClassName", f"metadata annotations {OLD_CLASS}"), when="gets its first class", consequence=Consequence.RELOAD,
+        why="A claim without this field may get it once.", source="pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate"),
+    Row(id="claim-old-class", kinds=("/PersistentVolumeClaim",), fields=(f"metadata annotations {OLD_CLASS}",), consequence=Consequence.FORBIDDEN,
         why="The class of a claim is fixed, in this old annotation too: make another claim and move the data.", source="pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate"),
     Row(id="namespace-pod-security", kinds=("/Namespace",), fields=("metadata labels pod-security.kubernetes.io/*",), consequence=Consequence.RECREATE,
         why="Pod Security looks at pods when they are created: running ones stay, and one that the new level refuses cannot come back.", source="Kubernetes documentation, Pod Security Admission"),
@@ -35,7 +40,7 @@ METADATA = (
 NETWORK = (
     Row(id="service-external-name", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **"), when="from or to ExternalName", consequence=Consequence.RELOAD,
         why="From or to a Service without an address of its own: clients get another answer from DNS.", source=_SERVICE),
-    Row(id="service-address", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **"), consequence=Consequence.FORBIDDEN,
+    Row(id="service-address", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **"), consequence=Consequence.FORBIDDEN, uncertain="the cluster chose",
         why="A Service keeps its address: delete and create it; until its clients look the name up again they are cut off.", source=_SERVICE),
     Row(id="service-class", kinds=("/Service",), fields=("spec loadBalancerClass",), when="stays a LoadBalancer", consequence=Consequence.FORBIDDEN,
         why="The class of a load balancer is fixed: delete and create the Service, which brings another external address.", source=f"{_SERVICE}, validateLoadBalancerClassField"),
@@ -113,8 +118,8 @@ CUSTOM = (
         why="Group, scope and names of a kind are fixed: objects would have to move to another kind.", source=_CRD),
     Row(id="crd-stored-version", kinds=("apiextensions.k8s.io/CustomResourceDefinition",), fields=("spec versions []",), when="storage version gone", consequence=Consequence.FORBIDDEN,
         why="Objects are stored in this version: move them to another one first, then take it out of status.storedVersions.", source=f"{_CRD}, ValidateCustomResourceDefinitionStoredVersions"),
-    Row(id="crd-version", kinds=("apiextensions.k8s.io/CustomResourceDefinition",), fields=("spec versions []",), when="left out now", consequence=Consequence.REMOVAL,
-        why="Clients of this version get 404 from now on.", source="Kubernetes documentation, Versions in CustomResourceDefinitions"),
+    Row(id="crd-version", kinds=("apiextensions.k8s.io/CustomResourceDefinition",), fields=("spec versions []",), when="left out now", consequence=Consequence.REMOVAL, uncertain="state unknown",
+        why="Clients of this version get 404 from now on. The API server refuses it while the version is in status.storedVersions.", source="Kubernetes documentation, Versions in CustomResourceDefinitions"),
     Row(id="crd", kinds=("apiextensions.k8s.io/CustomResourceDefinition",), fields=("spec **",), consequence=Consequence.RELOAD,
         why="Objects of the kind are checked by it from their next update on.", source=_CRD),
 )

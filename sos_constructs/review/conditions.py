@@ -12,10 +12,11 @@ from sos_constructs.review.amounts import amount
 from sos_constructs.review.filled import FILLED
 from sos_constructs.review.model import MISSING, Difference, Hidden, Key, Manifest
 from sos_constructs.review.sources import GENERATED, secret_values
+from sos_constructs.review.state import OLD_CLASS, State
 from sos_constructs.review.stored import type_of
 from sos_constructs.review.usage import Use, pod_spec
 
-from attrs import frozen
+from attrs import field, frozen
 
 NOTHING: Manifest = {}
 
@@ -33,6 +34,7 @@ class Context:
     :param added: objects that are new, and so are their pods.
     :param was_read: whether pods of the old manifests read the object.
     :param misspelt: what is wrong in the new object: see :func:`~sos_constructs.review.stored.misspelt`.
+    :param state: what is known of the object in the cluster.
     :param forced: whether the API server refuses the change, and the object's annotations say to create it again then.
     """
 
@@ -45,6 +47,7 @@ class Context:
     added: frozenset[Key] = frozenset()
     was_read: bool = False
     misspelt: tuple[tuple[tuple[str, ...], str], ...] = ()
+    state: State = field(factory=State)
     forced: bool = False
 
     @property
@@ -106,6 +109,27 @@ def _external_name(context: Context) -> bool:
     return "ExternalName" in (get(context.old, "spec", "type"), get(context.new, "spec", "type"))
 
 
+def _above_capacity(context: Context) -> bool:
+    """Of a claim whose expansion has not ended."""
+    capacity, wanted = amount(context.state.status("capacity", "storage")), amount(context.after)
+    return _ordered(context, -1) and capacity is not None and wanted is not None and wanted > capacity
+
+
+def _first_class(context: Context) -> bool:
+    """Whether a claim gets the field for its class: for the first time, or in place of the old annotation (validateStorageClassUpgradeFrom…)."""
+    before, after = (get(side, "spec", "storageClassName") for side in (context.old, context.new))
+    noted, still_noted = (get(side, "metadata", "annotations", OLD_CLASS) for side in (context.old, context.new))
+    return before is None and after is not None and (context.state.known if noted is None else noted == after) and still_noted in (None, noted)
+
+
+def _stored_version_gone(context: Context) -> bool:
+    return context.after is MISSING and (get(context.before, "storage") is True or get(context.before, "name") in words(context.state.status("storedVersions")))
+
+
+def _fixed_if_filled(context: Context) -> bool:
+    return context.before == FILLED or (context.before is MISSING and not context.state.known and context.difference.path[-1].name == "volumeName")
+
+
 CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "a custom resource": lambda c: type_of(c.new or c.old) is None,
     "becomes Delete": lambda c: c.after == "Delete",
@@ -127,7 +151,7 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "is still listed": lambda c: all(
         any(get(item, "name") == c.difference.path[2].name for item in get(side, "spec", "drivers") or ()) for side in (c.old, c.new)
     ),
-    "is suspended": lambda c: get(c.old, "spec", "suspend") is True,
+    "is suspended, and has not begun": lambda c: get(c.old, "spec", "suspend") is True and not c.state.status("startTime"),
     "never read here": lambda c: not c.readers and not c.was_read,
     "no longer read": lambda c: not c.readers and c.was_read,
     "not as many as parallelism": lambda c: get(c.new, "spec", "completionMode") != "Indexed" or c.after != get(c.new, "spec", "parallelism"),
@@ -142,18 +166,28 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "smaller": lambda c: _ordered(c, -1),
     "stays a LoadBalancer": lambda c: get(c.old, "spec", "type") == get(c.new, "spec", "type") == "LoadBalancer",
     "stays in the way": lambda c: bool(c.old and c.new) and hooks.in_the_way(c.old, c.new),
-    "storage version gone": lambda c: c.after is MISSING and get(c.before, "storage") is True,
+    "storage version gone": _stored_version_gone,
     "strategy Recreate": lambda c: get(c.new, "spec", "strategy", "type") == "Recreate",
     "runs later": lambda c: hooks.is_hook(c.new) and not hooks.runs(c.new),
     "taken away again": lambda c: bool(c.old and c.new) and hooks.taken_away(c.old, c.new) and c.key.kind not in ("Job", "Pod"),  # which have run by then
     "was a hook": lambda c: hooks.is_hook(c.old),
-    "was set by the cluster": lambda c: c.before == FILLED and c.key.kind != "Job",  # a Job always has these fields, so its own rows apply
+    "was set by the cluster": lambda c: c.before == FILLED,
     "was kept": lambda c: hooks.kept(c.old),
     "was immutable": lambda c: get(c.old, "immutable") is True and not _new_name(c) and not _created_again(c),
     "was not there": lambda c: c.before is MISSING,
     "other scopes": lambda c: {*words(get(c.old, "spec", "scopes"))} != {*words(get(c.new, "spec", "scopes"))},
     "was set": lambda c: bool(get(c.old, *(step.name for step in c.difference.path[:2]))),
     "was there": lambda c: c.before is not MISSING,
+    # By the state in the cluster
+    "cleared after it took effect": lambda c: c.after in (MISSING, "") and bool(c.state.status("currentVolumeAttributesClassName")),
+    "gets its first class": _first_class,
+    "is not bound": lambda c: c.state.known and c.state.status("phase") != "Bound",
+    "larger, and its class cannot expand": lambda c: _ordered(c, 1) and c.state.expands is False,
+    "may have been set by the cluster": _fixed_if_filled,
+    "smaller, but above its capacity": _above_capacity,
+    "state or class unknown": lambda c: not c.state.known or c.state.expands is None,
+    "state unknown": lambda c: not c.state.known,
+    "the cluster chose": lambda c: not c.state.known and c.before is MISSING and get(c.new, "spec", "clusterIP") != "None",
 }
 """By the name that rows give. Those of the engines' rows stand in the registry."""
 

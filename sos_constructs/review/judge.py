@@ -17,12 +17,14 @@ from sos_constructs.review.conditions import NOTHING, Context, holds
 from sos_constructs.review.hooks import forced
 from sos_constructs.review.model import MISSING, Change, Difference, Event, Key, Manifest, Manifests, ObjectChange, Review, Step
 from sos_constructs.review.rows import matches_kind, matches_path, names_path
-from sos_constructs.review.stored import misspelt
+from sos_constructs.review.state import State
+from sos_constructs.review.stored import misspelt, type_of
 from sos_constructs.review.usage import Use, uses
 
 from attrs import evolve, frozen
 
 ADDED, REMOVED = Step("+"), Step("-")
+_UNCERTAIN = "Uncertain: give --live this object from the cluster, and for a claim the StorageClasses."
 
 #: A name that ends with a hash of the content: hexadecimal, as SosConfig (content_hash_names) makes them, or in the letters of Kustomize and
 #: ``kubectl create configmap --append-hash`` (kustomize, api/hasher/hasher.go, encode), which make no words.
@@ -41,6 +43,7 @@ class _Pair:
     event: Event
     old: Manifest
     new: Manifest
+    state: State
 
     def differences(self) -> tuple[Difference, ...]:
         """Of a new or removed object only itself, not each of its fields."""
@@ -61,13 +64,16 @@ class _Around:
     def context(self, pair: _Pair, difference: Difference, wrong: tuple[tuple[tuple[str, ...], str], ...]) -> Context:
         name = pair.key.kind, pair.key.namespace, pair.key.name
         readers = tuple(self.readers.get(name, ()))
-        return Context(pair.key, pair.old, pair.new, difference, readers, self.replaced, self.added, name in self.were_read, wrong)
+        return Context(pair.key, pair.old, pair.new, difference, readers, self.replaced, self.added, name in self.were_read, wrong, pair.state)
 
 
-def review(old: Manifests, new: Manifests) -> Review:
-    """Compare two sets of manifests and say what each change comes to."""
+def review(old: Manifests, new: Manifests, live: Manifests | None = None) -> Review:
+    """Compare two sets of manifests and say what each change comes to.
+
+    :param live: objects as ``kubectl get`` prints them, with all StorageClasses or none. They settle uncertain verdicts, and are never reported as removed.
+    """
     readers = uses(new)
-    found = [(pair, changes) for pair in _pairs(old, new, readers) if (changes := pair.differences())]
+    found = [(pair, changes) for pair in _pairs(old, new, live or {}, readers) if (changes := pair.differences())]
     replaced = frozenset(pair.key for pair, changes in found if _replaces_pods(pair, changes))
     gone = any(pair.event == "removed" and pair.key.kind in ("ConfigMap", "Secret") for pair, _ in found)
     around = _Around(readers, uses(old).keys() if gone else (), replaced, frozenset(new.keys() - old.keys()))
@@ -80,11 +86,12 @@ def review(old: Manifests, new: Manifests) -> Review:
     return Review(tuple(sorted(objects, key=lambda changed: -changed.consequence)))
 
 
-def _pairs(old: Manifests, new: Manifests, readers: Readers) -> Iterator[_Pair]:
+def _pairs(old: Manifests, new: Manifests, live: Manifests, readers: Readers) -> Iterator[_Pair]:
     """Objects with the same key; and those of which only the hash at the end of the name is another, if no pod reads the old one any more."""
     gone = _by_stem({key for key in old.keys() - new.keys() if (key.kind, key.namespace, key.name) not in readers})
     come = _by_stem(new.keys() - old.keys())
     renamed = {come[stem][0]: keys[0] for stem, keys in gone.items() if len(keys) == len(come.get(stem, ())) == 1}
+    others = {**old, **live, **new}
     for key in sorted({*old, *new} - {*renamed.values()}):
         event: Event = "replaced" if key in renamed else "changed" if key in old and key in new else "added" if key in new else "removed"
         before, after = old.get(renamed.get(key, key), NOTHING), new.get(key, NOTHING)
@@ -92,9 +99,12 @@ def _pairs(old: Manifests, new: Manifests, readers: Readers) -> Iterator[_Pair]:
             continue
         if event == "removed" and (get(before, "metadata", "ownerReferences") or _of_every_namespace(key, before)):  # made by a controller
             continue
+        # A custom resource has defaults that only its definition knows. The values of a Secret in the cluster are not in version control.
+        consulted = event == "changed" and type_of(after) and key.kind != "Secret"
+        state = State(live.get(key, before) if consulted else before, others, live)
         if before and after:
-            before, after = applied(before, after)
-        yield _Pair(key, event, before, after)
+            before, after = applied(before, after, state)
+        yield _Pair(key, event, before, after, state)
 
 
 def _of_every_namespace(key: Key, manifest: Manifest) -> bool:
@@ -129,7 +139,8 @@ def _judge(context: Context) -> Change:
     row = _decisive(context)
     names = sorted({str(use.by) for use in context.own_readers})
     why = row.why.format(readers=", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else ""), meant=context.meant)
-    return Change(context.difference, row.consequence, why, row.id, row.source)
+    uncertain = bool(row.uncertain) and holds(row.uncertain, context)
+    return Change(context.difference, row.consequence, f"{why} {_UNCERTAIN}" if uncertain else why, row.id, row.source, uncertain)
 
 
 def _decisive(context: Context) -> Row:

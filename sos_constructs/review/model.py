@@ -105,6 +105,7 @@ class Change:
     :param why: one sentence about that.
     :param row: id of the row of the table that said so.
     :param source: where that is written.
+    :param uncertain: whether the API server's verdict depends on a state of the cluster that the input does not show.
     """
 
     difference: Difference
@@ -112,6 +113,7 @@ class Change:
     why: str
     row: str
     source: str
+    uncertain: bool = False
 
 
 @frozen
@@ -133,6 +135,10 @@ class Review:
     """Everything that differs between two sets of manifests, the worst first."""
 
     objects: tuple[ObjectChange, ...]
+
+    @property
+    def uncertain(self) -> bool:
+        return any(change.uncertain for changed in self.objects for change in changed.changes)
 
     @property
     def worst(self) -> Consequence:

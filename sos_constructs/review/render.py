@@ -23,6 +23,7 @@ class ChangedField(TypedDict):
     :param row: id of the row in the table of consequences that says so.
     :param why: one sentence about it.
     :param source: where that is written.
+    :param uncertain: whether the API server's verdict depends on a state of the cluster that the input does not show.
     """
 
     field: str
@@ -33,6 +34,7 @@ class ChangedField(TypedDict):
     row: str
     why: str
     source: str
+    uncertain: bool
 
 
 class ChangedObject(TypedDict):
@@ -139,6 +141,7 @@ def _change(change: Change) -> ChangedField:
         "row": change.row,
         "why": change.why,
         "source": change.source,
+        "uncertain": change.uncertain,
     }
     if difference.path and difference.before is not MISSING:
         made["before"] = difference.before

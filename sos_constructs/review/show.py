@@ -91,4 +91,5 @@ def summary(result: Review) -> str:
         if counts[event]
     ]
     total = len(result.objects)
-    return f"{total} object{'' if total == 1 else 's'}: {', '.join(words)}. Worst consequence: {result.worst.word} ({result.worst.meaning})."
+    doubt = " Some verdicts are uncertain." if result.uncertain else ""
+    return f"{total} object{'' if total == 1 else 's'}: {', '.join(words)}. Worst consequence: {result.worst.word} ({result.worst.meaning}).{doubt}"

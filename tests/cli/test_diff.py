@@ -15,6 +15,7 @@ import pytest
 from typer.testing import CliRunner
 
 from tests.review.examples import EXAMPLES, Example
+from tests.review.server import states
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 ROWS = {
@@ -127,3 +128,24 @@ def test_the_help_documents_every_exit_code():
 def test_it_does_not_start_node():
     code = "import sys; sys.argv[0] = 'sosctl'; from sos_constructs.cli import app; import sos_constructs.cli.diff; sys.exit('jsii' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, timeout=60).returncode == 0
+
+
+@pytest.mark.parametrize(
+    ("state", "options", "code", "uncertain"),
+    [
+        (states.BOUND, [], 0, True),
+        (states.BOUND, ["--strict"], 14, True),
+        (states.BOUND, ["--strict", "--live", "-"], 0, False),
+        (states.PENDING, ["--live", "-"], 14, False),
+    ],
+)
+def test_a_larger_claim_is_judged_by_the_cluster(tmp_path: Path, state: states.InCluster, options: list[str], code: int, uncertain: bool):
+    """What only the cluster has is not reported as removed."""
+    old, new = tmp_path / "old.json", tmp_path / "new.json"
+    old.write_text(json.dumps(state.given))
+    new.write_text(json.dumps(states.changed(state.given, states.UPDATES["larger"])))
+    live = json.dumps({"apiVersion": "v1", "kind": "List", "items": [state.printed(), *states.CLASSES]})
+    done = CliRunner().invoke(app, ["diff", str(old), str(new), *options], input=live)
+    assert done.exit_code == code
+    assert done.stdout.startswith("1 object: 1 changed.")
+    assert ("Uncertain: " in done.stdout) == uncertain

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
 
 from sos_constructs.kube.consequences import Consequence
@@ -9,10 +10,12 @@ from sos_constructs.review import review
 
 import pytest
 
-from tests.review.server import asking, recorded
-from tests.review.server.cases import clearing
-from tests.review.server.samples import samples
-from tests.review.test_verdicts import fault, read
+from tests.cluster import kube
+from tests.review.examples import manifests
+from tests.review.server import asking, recorded, states
+from tests.review.server.cases import Case, clearing
+from tests.review.server.samples import Object, samples
+from tests.review.test_verdicts import between, fault, read, refused
 
 EVERY = 7
 """Of the recorded cases one in so many is asked."""
@@ -36,14 +39,32 @@ def test_clearing_what_the_cluster_filled_in_is_judged_as_the_api_server_does():
     printed = asking.live()
     verdicts = asking.verdicts(case for name in printed for case in clearing(name, printed[name]))
     assert {"spec/claimRef", "spec/volumeName", "spec/clusterIP", "spec/selector"} <= {case.path for case in verdicts}
-    faults = [(case, bool(old), wrong) for case, verdict in verdicts.items() for old in (None, printed[case.sample]) if (wrong := fault(case, verdict, old))]
-    assert not faults, "\n".join(map(str, faults))
+    check(verdicts, printed)
 
 
 def test_every_verdict_holds_for_what_kubectl_prints_too():
-    printed = asking.live()
-    faults = [(case, wrong) for case, verdict in recorded.verdicts().items() if (wrong := fault(case, verdict, printed[case.sample]))]
+    check(recorded.verdicts(), asking.live())
+
+
+def check(verdicts: dict[Case, str], printed: dict[str, Object]) -> None:
+    """Between two files, with ``--live``, and with the cluster's object as the old side."""
+    live = manifests(*printed.values())
+    faults = [
+        (case, way, wrong)
+        for case, verdict in verdicts.items()
+        for way, given in {"files": (None, None), "--live": (None, live), "old side": (printed[case.sample], live)}.items()
+        if (wrong := fault(case, verdict, *given))
+    ]
     assert not faults, "\n".join(map(str, faults))
+
+
+@pytest.mark.parametrize("state", states.ALL, ids=lambda state: state.name)
+def test_the_server_judges_by_the_state_as_we_do(state: states.InCluster):
+    with states.made(state) as printed:
+        for name, new, is_refused in state.updates():
+            done = kube.run("apply", "--dry-run=server", "--validate=false", "-f", "-", stdin=json.dumps(new))
+            assert ("is invalid" in done.stderr or "Forbidden" in done.stderr) == bool(done.returncode) == is_refused, (name, done.stderr)
+            assert any(map(refused, between(state.given, new, states.live(printed)))) == is_refused, name
 
 
 def test_what_kubectl_prints_of_an_object_is_what_was_applied():

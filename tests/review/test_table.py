@@ -153,7 +153,9 @@ def test_the_table_is_well_formed():
         assert row.source, row.id
         assert all(re.fullmatch(r"[\w.*-]*/[\w*]+|\*", kind) for kind in row.kinds), row.id
         assert row.consequence is not Consequence.FORBIDDEN or not row.refused, f"{row.id}: forbidden is refused anyway"
-    assert {row.when for row in rows()} - {""} == set(CONDITIONS) | {name for engine in engines() for name in engine.conditions}
+    assert {name for row in rows() for name in (row.when, row.uncertain) if name} == set(CONDITIONS) | {
+        name for engine in engines() for name in engine.conditions
+    }
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,10 @@ from sos_constructs.review.catalogue import rows
 from sos_constructs.review.model import Change, Manifests
 from sos_constructs.review.sources import _hide, _key
 
+import pytest
+
 from tests.review import examples
-from tests.review.server import recorded
+from tests.review.server import recorded, states
 from tests.review.server.asking import CHANGED, POD_CHANGED, REFUSED, SAME
 from tests.review.server.cases import Case
 from tests.review.server.samples import Object, samples
@@ -35,31 +37,30 @@ def changes(case: Case) -> list[Change]:
     return between(samples()[case.sample], case.changed())
 
 
-def between(old: Object, new: Object) -> list[Change]:
-    return [change for changed in review(read(old), read(new)).objects for change in changed.changes]
+def between(old: Object, new: Object, live: Manifests | None = None) -> list[Change]:
+    return [change for changed in review(read(old), read(new), live).objects for change in changed.changes]
 
 
 def refused(change: Change) -> bool:
     return change.consequence is Consequence.FORBIDDEN or ROWS[change.row].refused
 
 
-#: What the API server refuses or takes depends on more than manifests: whether a claim is bound, and to a class that allows it.
-DEPENDS = ("claim-larger", "claim-attributes", "claim-volume", "cluster-filled")
 #: Of a change that the server does not even see, we may say that it does nothing, that it needs a new object, or that secrets stand in the file.
 HARMLESS = (Consequence.NONE, Consequence.RECREATE, Consequence.SECRET)
 
 
-def fault(case: Case, verdict: str, printed: Object | None = None) -> str:
+def fault(case: Case, verdict: str, printed: Object | None = None, live: Manifests | None = None) -> str:
     """What is wrong with our judgement; nothing where it is right.
 
     :param printed: the sample as ``kubectl get`` prints it, to compare with that instead of the manifest.
+    :param live: what ``--live`` is given. With it no verdict may be uncertain.
     """
-    found = between(printed, case.changed()) if printed else changes(case)
+    found = between(printed or samples()[case.sample], case.changed(), live) if printed or live else changes(case)
     if verdict == SAME:  # the cluster had filled nothing in; all else must still be right
         found = [change for change in found if change.row != "cluster-filled"]
     said = f"the server says {verdict}, we {[(change.row, change.consequence.word, str(change.difference)[:200]) for change in found]}"
-    if any(change.row in DEPENDS for change in found):
-        return ""
+    if any(change.uncertain for change in found) and (live or verdict == REFUSED):
+        return said if live else ""
     if any(map(refused, found)) != (verdict == REFUSED):
         return said
     if verdict == SAME:
@@ -80,8 +81,18 @@ def test_every_verdict_is_the_servers():
     assert not faults, "\n".join(f"{case}: {wrong}" for case, wrong in faults.items())
 
 
+@pytest.mark.parametrize("state", states.ALL, ids=lambda state: state.name)
+def test_a_verdict_that_depends_on_the_cluster_is_uncertain_without_it_and_right_with_it(state: states.InCluster):
+    for name, new, is_refused in state.updates():
+        found = between(state.given, new, states.live(state.printed()))
+        assert {(any(map(refused, found)), change.uncertain) for change in found} == {(is_refused, False)}, name
+        found = between(state.given, new)
+        assert any(map(refused, found)) == is_refused or any(change.uncertain for change in found), name
+
+
 def test_every_row_is_tried():
     tried = {change.row for case in RECORDED for change in changes(case)} | {example.row for example in examples.EXAMPLES}
+    tried |= {change.row for each in states.ALL for _, new, _ in each.updates() for change in between(each.given, new, states.live(each.printed()))}
     assert ROWS.keys() - tried == {examples.TOGETHER[2]}
 
 
