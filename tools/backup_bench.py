@@ -13,7 +13,7 @@ import statistics
 import subprocess
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
@@ -42,12 +42,12 @@ HEADER = "| what | measured | compared with | ratio |", "|---|---|---|---|"
 def measure(rounds: int, only: str) -> list[str]:
     """The table's rows.
 
-    :param rounds: how often a source is killed under load.
+    :param rounds: how often a source is killed under load, and a base backup is made.
     :param only: regular expression: only these of ``base_backup``, ``segments``, ``killed`` and ``followed``.
     """
     rows = [*HEADER]
     with contextmanager(running_servers)() as make, contextmanager(running_store)() as store, archives() as archive_of:
-        steps: list[Callable[[], Iterator[Row]]] = [partial(base_backup, make, store, archive_of, size) for size in MEGABYTES]
+        steps: list[Callable[[], Iterator[Row]]] = [partial(base_backup, make, archive_of, size, rounds) for size in MEGABYTES]
         steps += [partial(segments, make, store, archive_of), partial(killed, make, store, archive_of, rounds), partial(followed, make, store, archive_of)]
         for step in steps:
             if re.search(only, step.func.__name__):  # type: ignore[attr-defined]
@@ -56,9 +56,11 @@ def measure(rounds: int, only: str) -> list[str]:
 
 
 Row = tuple[str, str, str, str]
+Pair = tuple[float, float]
+"""Seconds of the archive, and of tar and zstd."""
 
 
-def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[..., Archive], megabytes: int) -> Iterator[Row]:
+def base_backup(make: PostgresFactory, archive_of: Callable[..., Archive], megabytes: int, rounds: int) -> Iterator[Row]:
     """Both directions, and the same files through tar and zstd."""
     server = make()
     server.psql(f"CREATE TABLE t AS {ROW} FROM generate_series(1, 0) AS n")
@@ -67,28 +69,39 @@ def base_backup(make: PostgresFactory, store: ObjectStore, archive_of: Callable[
         server.psql(f"INSERT INTO t {ROW} FROM generate_series({part * rows + 1}, {(part + 1) * rows}) AS n")
     server.psql("VACUUM t")
     server.psql("CHECKPOINT")
-    os.sync()
-    archive = saving(archive_of, server, store, f"size-{megabytes}")
-    (said,) = [event for event in events(archive) if event["message"] == "is good"]
-    size = f"{said['bytes'] / 1e6:.0f} MB"
-    archive.stop()
+    size = f"{megabytes / 1000} GB"
+    backups, restores = zip(*(there_and_back(server, make(), archive_of) for _ in range(rounds)), strict=True)
+    yield compared(f"base backup of {size}", "tar \\| zstd", backups)
+    yield compared(f"restore of {size}", "zstd -d \\| tar", restores)
     server.stop()
 
-    with tempfile.TemporaryDirectory(dir=server.data_dir.parent) as folder:
-        packed = f"{folder}/packed"
-        there = timed(f"tar -C {server.data_dir} --exclude=pg_wal -cf - . | zstd -q -1 -T2 -o {packed}")
-        back = timed(f"mkdir {folder}/data && zstd -q -dc {packed} | tar -C {folder}/data -xf -")
-    yield f"base backup of {size}", f"{said['seconds']:.1f} s", f"`tar \\| zstd`: {there:.1f} s", f"{said['seconds'] / there:.1f}"
 
-    other = make()
+def there_and_back(server: Postgres, other: Postgres, archive_of: Callable[..., Archive]) -> tuple[Pair, Pair]:
+    """One backup until it is good, and its restore, with a new store."""
     other.stop()
     shutil.rmtree(other.data_dir)
-    to = archive_of(other)
-    to.declare(store, cluster={}, identity="new", restore={"server": f"size-{megabytes}", "target": {"kind": "latest", "value": "", "backup": ""}})
-    to.start()
-    seconds = timed(f"{to.command} restore")
-    to.stop()
-    yield f"restore of its {size}", f"{seconds:.1f} s", f"`zstd -d \\| tar`: {back:.1f} s", f"{seconds / back:.1f}"
+    with contextmanager(running_store)() as store:
+        os.sync()
+        archive = saving(archive_of, server, store, "large")
+        (said,) = [event for event in events(archive) if event["message"] == "is good"]
+        archive.stop()
+        with tempfile.TemporaryDirectory(dir=server.data_dir.parent) as folder:
+            there = timed(f"tar -C {server.data_dir} --exclude=pg_wal -cf - . | zstd -q -1 -T2 -o {folder}/packed")
+            back = timed(f"mkdir {folder}/data && zstd -q -dc {folder}/packed | tar -C {folder}/data -xf -")
+        to = archive_of(other)
+        to.declare(store, cluster={}, identity="new", restore={"server": "large", "target": {"kind": "latest", "value": "", "backup": ""}})
+        to.start()
+        seconds = timed(f"{to.command} restore")
+        to.stop()
+    shutil.rmtree(other.data_dir)
+    return (said["seconds"], there), (seconds, back)
+
+
+def compared(what: str, command: str, pairs: Sequence[Pair]) -> Row:
+    """The medians, and the range of the ratio."""
+    ours, theirs = map(statistics.median, zip(*pairs, strict=True))
+    ratios = sorted(own / other for own, other in pairs)
+    return what, f"{ours:.1f} s", f"`{command}`: {theirs:.1f} s", f"{statistics.median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f})"
 
 
 def segments(make: PostgresFactory, store: ObjectStore, archive_of: Callable[..., Archive]) -> Iterator[Row]:

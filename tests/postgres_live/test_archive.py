@@ -155,7 +155,7 @@ def test_barmans_own_commands_read_the_archive(postgres_factory: PostgresFactory
     assert "DONE" in store.run("barman-cloud-backup-list", "--format", "json", f"s3://{BUCKET}/tests/postgres", "standard")
 
 
-def drill(archive: Archive, server: Postgres, store: ObjectStore) -> tuple[int, str]:
+def drill(archive: Archive, server: Postgres, store: ObjectStore, database: str = "postgres") -> tuple[int, str]:
     """What the CronJob's pod does, with its two containers; the exit code of the database's, and the archive's log."""
     home = archive.home
     shutil.rmtree(home / "volume", ignore_errors=True)
@@ -169,7 +169,7 @@ def drill(archive: Archive, server: Postgres, store: ObjectStore) -> tuple[int, 
         (programs / name).chmod(0o755)
     with archive.drilling(home / "volume" / "data"):
         folders = {"SOS_DATA_DIR": f"{home}/volume/data", "SOS_WORK_DIR": f"{home}/work", "SOS_BIN_DIR": str(programs)}
-        checks = {"SOS_CHECKS": json.dumps({"postgres": "SELECT count(*) = 1000 FROM t"})}
+        checks = {"SOS_CHECKS": json.dumps({database: "SELECT count(*) = 1000 FROM t"})}
         command = [sys.executable, "-m", "agent.drill", f"{home}/shared/socket", archive.command]
         done = subprocess.run(command, env={**os.environ, **folders, **checks, "PYTHONPATH": str(home / "code")}, capture_output=True, text=True, timeout=200)
     return done.returncode, archive.log() + done.stdout + done.stderr
@@ -226,6 +226,24 @@ def test_a_drill_finds_what_is_broken(
         code, said = drill(trial, archive.server, store)
     assert code, said
     assert reason in said.splitlines()[-1], said
+
+
+@pytest.mark.parametrize("settings", [pytest.param([], marks=pytest.mark.deep), ["default_transaction_read_only = on", "statement_timeout = 1", "role = shop"]])
+def test_an_owner_neither_stops_a_drill_nor_becomes_its_superuser(
+    postgres_factory: PostgresFactory, store: ObjectStore, archive_of, settings: list[str]
+) -> None:
+    """What a check reads may be a view with the owner's code. The drill has a copy of every database."""
+    server, identity = postgres_factory(), f"owner-{len(settings)}"
+    server.psql("CREATE ROLE shop NOLOGIN")
+    server.psql("CREATE DATABASE shop OWNER shop")
+    unprivileged = "NOT (SELECT rolsuper FROM pg_roles WHERE rolname = session_user)"
+    changes = "".join(f"ALTER DATABASE shop SET {setting};" for setting in settings)
+    server.psql(f"SET ROLE shop; CREATE VIEW t AS SELECT generate_series(1, 1000) WHERE {unprivileged}; {changes}", "shop")
+    saving(archive_of, server, store, identity).stop()
+    trial = archive_of(server)
+    trial.declare(store, cluster={}, identity=identity)
+    code, said = drill(trial, server, store, "shop")
+    assert code == 0, said.splitlines()[-3:]
 
 
 @pytest.mark.deep

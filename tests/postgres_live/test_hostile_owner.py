@@ -180,6 +180,12 @@ def test_the_archive_reads_the_names_of_tables_with_options_of_its_own(hostile: 
     assert caught(hostile.server) == ""
 
 
+def test_the_archive_pins_every_setting_that_the_agent_pins_against_owners(hostile: Cluster):
+    """The two programs travel apart, so each has its list."""
+    settable = hostile.server.psql("SELECT name FROM pg_settings WHERE context = 'user' AND name <> 'application_name'").split()
+    assert {option for option in agent_psql._PINNED if option.partition("=")[0] in settable} <= {*archive.PINNED}
+
+
 def test_the_page_about_migration_runs_nothing_of_the_owners(hostile: Cluster):
     """Its statements for the superuser, with a source that nobody asks."""
     told = commands.blocks((ROOT / "docs" / "how-to" / "migrate.md").read_text("utf-8"), "sql", "bash")

@@ -31,6 +31,7 @@ SOURCE = {f"{folder(code).name}/{path}": source_of(code, module(path)) for code 
 
 BROUGHT = {
     "azure_blob.py": ("azure", "barman"),
+    "buffered_restore.py": ("barman",),
     "database.py": ("psycopg2",),
     "gcs.py": ("barman", "google", "requests"),
     "s3.py": ("barman", "boto3", "botocore"),

@@ -40,7 +40,8 @@ class Drill:
     It fails when anything is missing or damaged. An alert fires when none has succeeded in time.
 
     :param schedule: in cron's five fields and UTC. Default ``0 4 * * 0``: every Sunday at four.
-    :param checks: by database, a query that must answer true, such as ``{"users": "SELECT count(*) > 0 FROM profiles"}``. Default: none.
+    :param checks: by database, a query that must answer true, such as ``{"users": "SELECT count(*) > 0 FROM profiles"}``.
+        It runs as the owner of that database. Default: none.
     """
 
     schedule: str = "0 4 * * 0"

@@ -172,6 +172,7 @@ class Backups:
     def _wait(self, backup: Backup) -> None:
         """Until all WAL is there that was written during the backup. Without it the backup cannot be restored."""
         until, fault, since = time.monotonic() + LONGEST_WAIT, "", 0.0
+        pause = 0.25
         while not (chain := Chain.read(self._store())).good([backup]):
             if (found := chain.fault(backup)) != fault:
                 fault, since = found, time.monotonic()
@@ -181,7 +182,8 @@ class Backups:
             self._store().write(RUNNING, {"member": self._member, "beat": time.time(), "waits_for": backup.end_wal})
             if self._database.state().primary:
                 self.finish_segment()
-            time.sleep(2)
+            time.sleep(pause)
+            pause = min(2 * pause, 2)
 
     def _mine(self) -> bool:
         """Announce a backup. Two members that do so at once see each other's name a moment later, and only the last one goes on."""

@@ -16,8 +16,9 @@ from pathlib import Path
 from sos_constructs.runtime.log import KnownError, log, words
 
 from .client import ask
+from .database import PINNED, USER
 
-USER = "postgres"
+_OWNERS = "SELECT pg_catalog.json_object_agg(datname, pg_catalog.pg_get_userbyid(datdba)) FROM pg_catalog.pg_database"
 _REACHED = re.compile(r"last completed transaction was at log time (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)")
 
 CONF = """\
@@ -66,10 +67,9 @@ class Drill:
         with self._timed("recover"):
             self._recover()
         with self._timed("check"):
-            self._run("pg_amcheck", "--all", "--install-missing", "--heapallindexed", "--jobs=2", "-h", str(self._work), "-U", USER)
+            self._run("pg_amcheck", "--all", "--install-missing", "--heapallindexed", "--jobs=2")
             for database, sql in self._checks.items():
-                if self._sql(database, sql) != "t":
-                    raise Damaged(f"the check of database {database} did not answer true")
+                self._check(database, sql)
             self._run("pg_ctl", "stop", "-D", str(self._data), "-m", "fast", "-w", "-t", "600")
             self._run("pg_checksums", "--check", "-D", str(self._data))
 
@@ -94,15 +94,28 @@ class Drill:
     def _accepts(self) -> bool:
         """Whether the recovery has ended. ``pg_ctl`` is content with a server that recovers."""
         try:
-            return bool(self._sql("postgres", "SELECT 1"))
+            return bool(self._sql("SELECT 1"))
         except Damaged:
             return False
 
-    def _sql(self, database: str, sql: str) -> str:
-        return self._run("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", str(self._work), "-U", USER, "-d", database, "-c", sql).strip()
+    def _check(self, database: str, sql: str) -> None:
+        """In a session of the database's owner: a view or a function runs the owner's code with the rights of whoever asks."""
+        owner = json.loads(self._sql(_OWNERS)).get(database)
+        if owner is None:
+            raise Damaged(f"there is a check of database {database}, and the backup has no such database")
+        quoted = owner.replace('"', '""')
+        self._sql(f'ALTER ROLE "{quoted}" LOGIN CONNECTION LIMIT -1')  # in this copy only
+        if self._sql(sql, PGDATABASE=database, PGUSER=owner, PGOPTIONS="-c statement_timeout=0 -c client_encoding=UTF8") != "t":
+            raise Damaged(f"the check of database {database} did not answer true")
 
-    def _run(self, program: str, *arguments: str) -> str:
-        done = subprocess.run([str(self._bin / program), *arguments], capture_output=True, text=True, check=False)
+    def _sql(self, sql: str, **session: str) -> str:
+        return self._run("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-c", sql, **session).strip()
+
+    def _run(self, program: str, *arguments: str, **session: str) -> str:
+        """A program of PostgreSQL. It connects as the superuser, with no owner's settings, unless libpq's variables in ``session`` say otherwise."""
+        options = " ".join(f"-c {option}" for option in (*PINNED, "statement_timeout=0", "lock_timeout=0"))  # the Job has one deadline for all
+        variables = {**os.environ, "PGHOST": str(self._work), "PGDATABASE": "postgres", "PGUSER": USER, "PGOPTIONS": options, **session}
+        done = subprocess.run([str(self._bin / program), *arguments], capture_output=True, text=True, check=False, env=variables)
         if done.returncode:
             said = (done.stderr + done.stdout).strip().splitlines()
             raise Damaged(f"{program} ended with {done.returncode}: {said[0][:300] if said else 'no message'}")

@@ -23,6 +23,7 @@ from typing import Any
 from . import wal
 from .azure_blob import AzureBlob
 from .backup_info import Backup, described
+from .buffered_restore import BUFFERED
 from .gcs import Gcs
 from .place import Away, Place, Stat, StoreError, surroundings
 from .s3 import S3
@@ -196,7 +197,7 @@ class Store:
 
     def restore(self, backup: str, to: Path) -> None:
         """Write a base backup's files into a folder."""
-        self._run("barman-cloud-restore", *self.place.options(), self.place.url, self.server, backup, str(to))
+        self._run("barman-cloud-restore", *self.place.options(), self.place.url, self.server, backup, str(to), launcher=BUFFERED)
         to.chmod(0o700)  # PostgreSQL takes no other
 
     def expire(self, kept: Iterable[Backup]) -> None:
@@ -213,13 +214,13 @@ class Store:
         policy = ["--retention-policy", f"REDUNDANCY {len(newer)}"]
         self._run("barman-cloud-backup-delete", *self.place.options(), *policy, self.place.url, self.server)
 
-    def _run(self, program: str, *arguments: str) -> None:
+    def _run(self, program: str, *arguments: str, launcher: Iterable[str] = ()) -> None:
         found = shutil.which(program)
         if found is None:
             raise StoreError(f"the image has no {program}")
         with surroundings(self.place.environment()):
             environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
-        launcher = LAUNCHER if isinstance(self.place, Volume) else ()
+        launcher = LAUNCHER if isinstance(self.place, Volume) else launcher
         done = subprocess.run([*launcher, found, *arguments], capture_output=True, text=True, check=False, env=environment)
         if done.returncode:
             said = [line for line in (done.stderr + done.stdout).splitlines() if line.strip()]
