@@ -1,21 +1,30 @@
 """What `tools/bench.py --redis` runs: an HaRedis of its own on the current cluster, and what its clients notice of each fault, many times.
 
-The same members then hand over as common charts do. Those rows are the control: the same checker finds what is lost there.
+Members without an agent, as common charts run them, get the same faults. Those rows are the control: the same checker finds what is lost there.
 """
 
 from __future__ import annotations
 
 import re
 import statistics
+from collections.abc import Callable
+from functools import partial
 
-from tests.cluster import breakable, ha_redis, redis_charts
-from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, MOVE, PLAIN_MOVE, ROLLOUT, Outcome
+from tests.cluster import breakable, ha_redis
+from tests.cluster import redis_drills as drills
+from tests.cluster.redis_charts import Charts
 from tools.bench import percentile
 
 NAMESPACE = "redis-bench"
-FAULTS = DELETE, MOVE, DRAIN, ROLLOUT, KILL, EMPTY, FREEZE, CUT, CRASH, FREEZE_API, PLAIN_MOVE
-WITH_HOOK = DELETE, DRAIN, ROLLOUT
-"""In the other faults no preStop hook runs."""
+STOPS = drills.DELETE, drills.DRAIN, drills.ROLLOUT
+FAILURES = drills.FREEZE, drills.CUT, drills.CRASH, drills.FREEZE_API, drills.KILL, drills.EMPTY
+CHANGES = drills.FILL, drills.RENEW, drills.ROTATE, drills.SCALE
+WAYS: dict[str, tuple[Callable[..., ha_redis.Redis], tuple[drills.Fault, ...]]] = {
+    "": (ha_redis.Redis, (drills.MOVE, *STOPS, *FAILURES, *CHANGES)),
+    ", as charts do": (Charts, (drills.PLAIN_MOVE, *STOPS, *FAILURES, *CHANGES)),
+    ", as charts do that pause writes": (partial(Charts, pauses=True), STOPS),
+}
+"""By the end of their rows' names: the installation, and its faults."""
 HEADER = (
     "| event | rounds | gap median | p95 | acknowledged, then lost | confirmed by `WAIT 1`, then lost | messages missed | acknowledged after its return |",
     "|---|---|---|---|---|---|---|---|",
@@ -33,24 +42,16 @@ def measure(rounds: int, only: str) -> tuple[list[str], str]:
     if isinstance(tool, str):
         raise SystemExit(f"the clients run on this machine, which must reach the cluster's Services: {tool}")
     rows: list[str] = [*HEADER]
-    with ha_redis.installed(NAMESPACE, tool) as redis:
-        for name, (fault, first) in events().items():
-            if not re.search(only, name):
-                continue
-            if first is not None:
-                redis_charts.use(redis, first)
-            rows.append(row(name, fault, [ha_redis.drill(redis, fault, tool) for _ in range(rounds)]))
-            print(rows[-1], flush=True)
+    for way, (kind, faults) in WAYS.items():
+        if wanted := [fault for fault in faults if re.search(only, fault.name + way)]:
+            with ha_redis.installed(NAMESPACE, tool, kind) as redis:
+                for fault in wanted:
+                    rows.append(row(fault.name + way, fault, [drills.drill(redis, fault, tool) for _ in range(rounds)]))
+                    print(rows[-1], flush=True)
     return rows, NOTE
 
 
-def events() -> dict[str, tuple[ha_redis.Fault, str | None]]:
-    """Each fault, and the charts' handovers last: the members keep that hook."""
-    plain: dict[str, tuple[ha_redis.Fault, str | None]] = {fault.name: (fault, None) for fault in FAULTS}
-    return plain | {f"{fault.name}, {way}": (fault, first) for way, first in redis_charts.WAYS.items() for fault in WITH_HOOK}
-
-
-def row(name: str, fault: ha_redis.Fault, found: list[Outcome]) -> str:
+def row(name: str, fault: drills.Fault, found: list[drills.Outcome]) -> str:
     """One line of the table."""
     gaps = [each.plain.gap for each in found]
     seconds = [f"{value:.2f} s" for value in (statistics.median(gaps), percentile(gaps, 0.95))]

@@ -1,23 +1,18 @@
-"""HaRedis on a cluster: what its tests ask of it, and what they do to it while clients write."""
+"""HaRedis on a cluster: what its tests ask of it."""
 
 from __future__ import annotations
 
 import base64
 import ctypes
 import os
-import signal
 import ssl
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager
-from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 from sos_constructs import SecretHandle
 from sos_constructs.engines.redis import PYTHON, VALKEY, HaRedis
-from sos_constructs.engines.redis.names import DATA_DIR
 
 import attrs
 import cdk8s
@@ -26,7 +21,7 @@ import pytest
 from tests.authorities import Made, key_pem, pem
 from tests.cluster import deploy, kube
 from tests.cluster.breakable import Breakable
-from tests.engines.redis.ledger import Client, Ledger, Stream
+from tests.engines.redis.ledger import Client, Connect, Ledger, Stream
 
 PASSWORD, INNER = "clients-word", "members-word"
 AUTHORITIES = "ca", "next-ca"
@@ -36,14 +31,8 @@ SETTLED_SECONDS = 4
 """A Sentinel that has forgotten a member asks the primary which replicas it has. Before that, within a second or two, it cannot hand over."""
 RELOAD_SECONDS = 12
 """Valkey and Sentinel look for new certificates every ten seconds."""
-PAUSE_SECONDS = 0.005
-"""Between two writes of a client: the members need the processor more than the clients do."""
-QUIET_SECONDS = 8
-"""After a fault nobody asks the cluster for so long: on two cores each kubectl delays what is measured."""
 FOUND_SECONDS = 10
 """Until every client has found a new primary: nodes learn of it, and the former one sends away whom they have still led to it."""
-
-Heal = Callable[[], object]
 
 
 def secret(name: str, namespace: str, data: dict[str, str]) -> dict[str, Any]:
@@ -62,6 +51,8 @@ class Redis:
     inner: str = INNER
     """The password of the members among themselves."""
     options: dict[str, Any] = attrs.field(factory=dict[str, Any])
+    clients: Sequence[Ledger | Stream] = ()
+    """Those of the current drill. A rotation gives them the new password."""
 
     def manifests(self, **options: Any) -> list[dict[str, Any]]:
         """As a user's chart has it."""
@@ -116,9 +107,18 @@ class Redis:
         except OSError as error:
             return str(error)
 
+    def named(self) -> list[str]:
+        """The pods that clients are sent to as the primary."""
+        return [name for name, pod in self.pods().items() if pod["metadata"]["labels"].get("role") == "primary"]
+
+    def restart(self) -> None:
+        """A whole rolling update."""
+        kube.kubectl("rollout", "restart", f"statefulset/{self.name}", "-n", self.namespace)
+        wait_replaced(self)
+
     def primary(self) -> str:
-        """The one with the label, which also says that it leads."""
-        found = [name for name, pod in self.pods().items() if pod["metadata"]["labels"].get("role") == "primary"]
+        """The one that is named, which also says that it leads."""
+        found = self.named()
         assert len(found) == 1, found
         assert self.ask(found[0], "role").startswith("master")
         return found[0]
@@ -150,6 +150,11 @@ class Redis:
         """The address of a Service, as a client resolves it."""
         return str(kube.get("service", f"{self.name}-{service}", "-n", self.namespace)["spec"]["clusterIP"]), 6379
 
+    def way(self) -> Connect:
+        """How a client finds the primary."""
+        address = self.connect()
+        return lambda: address
+
     def tls(self) -> ssl.SSLContext | None:
         """For clients of this machine, which call by address."""
         if self.options.get("tls", "default") is None:
@@ -161,8 +166,10 @@ class Redis:
 
     def ledger(self, tool: Breakable, *, beside: str = "", **options: Any) -> Ledger:
         """Writers through the Service, on a node without the primary, or on the node of this pod and to its own address."""
-        address = (self.pods()[beside]["status"]["podIP"], 6379) if beside else self.connect()
-        return Ledger(lambda: address, self.password, tls=self.tls(), enter=self._node(tool, beside=bool(beside)), **options)
+        address = self.pods()[beside]["status"]["podIP"] if beside else ""
+        return Ledger(
+            (lambda: (address, 6379)) if beside else self.way(), self.password, tls=self.tls(), enter=self._node(tool, beside=bool(beside)), **options
+        )
 
     def stream(self, tool: Breakable, listen: str = "service") -> Stream:
         """A publisher through the Service, and a subscriber through this one."""
@@ -171,11 +178,8 @@ class Redis:
 
     def _node(self, tool: Breakable, *, beside: bool) -> Callable[[], object]:
         """Takes a thread into the network of a node, where the addresses of Services work."""
-
-        def leading() -> list[str]:
-            return [pod["spec"]["nodeName"] for pod in self.pods().values() if pod["metadata"]["labels"].get("role") == "primary"]
-
-        (own,) = kube.poll("a primary", leading, 60)
+        (primary,) = kube.poll("a primary", self.named, 60)
+        own = self.pods()[primary]["spec"]["nodeName"]
         nodes = [own] if beside else [node["metadata"]["name"] for node in kube.items("nodes")]
         process = tool.on(next(node for node in nodes if beside or node != own))[1].partition("=")[2]
 
@@ -195,160 +199,29 @@ def skip_without(tool: Breakable | None) -> None:
         pytest.skip(f"the nodes have no {' and no '.join(missing)}, and test clusters may reach no registry")
 
 
-def _nothing() -> None:
-    """It heals by itself."""
-
-
-def _delete(redis: Redis, primary: str, _tool: Any) -> Heal:
-    kube.kubectl("delete", "pod", primary, "-n", redis.namespace, "--wait=false")
-    return _nothing
-
-
-def _kill(redis: Redis, primary: str, tool: Breakable) -> Heal:
-    uid = redis.pods()[primary]["metadata"]["uid"]
-    assert tool.signal(uid, ["valkey-server *:6379"], signal.SIGKILL), "no server to kill"
-    return _nothing
-
-
-def _empty(redis: Redis, primary: str, tool: Breakable) -> Heal:
-    """Its container starts again with nothing on its volume."""
-    kube.kubectl("exec", primary, "-n", redis.namespace, "-c", "redis", "--", "sh", "-ec", f"rm -r {DATA_DIR}/*")
-    return _kill(redis, primary, tool)
-
-
-def _move(redis: Redis, primary: str, _tool: Any, how: Sequence[str] = ("COORDINATED",)) -> Heal:
-    """As a person does it, at any Sentinel. No pod stops."""
-    address = next(pod["status"]["podIP"] for name, pod in sorted(redis.pods().items()) if name != primary)
-
-    def begins() -> bool:
-        with closing(Client((address, 26379), redis.inner, redis.tls(), 5)) as sentinel:
-            return sentinel.call("SENTINEL", "FAILOVER", redis.name, *how) == "OK"
-
-    kube.poll("Sentinel begins", begins, 60)
-    time.sleep(QUIET_SECONDS)
-    kube.poll("another member leads", lambda: redis.primary() != primary, 60)
-    return _nothing
-
-
-def _on_node(verb: str, back: str) -> Callable[[Redis, str, Breakable], Heal]:
-    def strike(redis: Redis, primary: str, tool: Breakable) -> Heal:
-        node = redis.pods()[primary]["spec"]["nodeName"]
-        tool.do(verb, node)
-        return lambda: tool.do(back, node)
-
-    return strike
-
-
-def _freeze(redis: Redis, primary: str, tool: Breakable) -> Heal:
-    tool.do("freeze", f"{redis.namespace}/{primary}")
-    return lambda: tool.do("thaw", f"{redis.namespace}/{primary}")
-
-
-def _rollout(redis: Redis, _primary: str, _tool: Any) -> Heal:
-    kube.kubectl("rollout", "restart", f"statefulset/{redis.name}", "-n", redis.namespace)
-    wait_replaced(redis)
-    return _nothing
-
-
 def wait_replaced(redis: Redis) -> None:
     """Until a rolling update has ended."""
 
     def replaced() -> bool:
-        status = kube.get("statefulset", redis.name, "-n", redis.namespace)["status"]
+        members = kube.get("statefulset", redis.name, "-n", redis.namespace)
+        status = members["status"]
+        assert status["observedGeneration"] == members["metadata"]["generation"]
         return bool(status.get("updatedReplicas") == status["replicas"] == status.get("readyReplicas"))
 
     kube.poll("every pod has the newest template", replaced, 600)
 
 
-def _drain(redis: Redis, primary: str, _tool: Any) -> Heal:
-    node = redis.pods()[primary]["spec"]["nodeName"]
-    selector = f"--pod-selector=app.kubernetes.io/instance={redis.name}"
-    kube.kubectl("drain", node, "--ignore-daemonsets", "--delete-emptydir-data", selector, "--timeout=120s", seconds=150)
-    return lambda: kube.kubectl("uncordon", node)
-
-
-def _freeze_api(_redis: Redis, _primary: str, tool: Breakable) -> Heal:
-    frozen = tool.begin("api-freeze", "20")
-    return lambda: frozen.wait(60)
-
-
-@attrs.frozen
-class Fault:
-    """One thing that happens to the primary."""
-
-    name: str
-    strike: Callable[[Redis, str, Any], Heal]
-    lasts: float = 0
-    """Seconds until it is undone."""
-    planned: bool = False
-    """Then not one acknowledged write may be lost."""
-    breaks: bool = True
-    """It needs a cluster whose nodes may be broken."""
-
-
-DELETE = Fault("pod deleted", _delete, planned=True, breaks=False)
-DRAIN = Fault("node drained", _drain, lasts=5, planned=True, breaks=False)
-ROLLOUT = Fault("rolling update", _rollout, planned=True, breaks=False)
-MOVE = Fault("primary moved by hand", _move, planned=True, breaks=False)
-PLAIN_MOVE = Fault("primary moved by hand, without `COORDINATED`", partial(_move, how=()), planned=True, breaks=False)
-KILL = Fault("server killed", _kill)
-EMPTY = Fault("server back without data", _empty)
-FREEZE = Fault("pod frozen", _freeze, lasts=8)
-CUT = Fault("node cut off", _on_node("cut", "heal"), lasts=12)
-CRASH = Fault("node crashed", _on_node("crash", "heal"), lasts=12)
-FREEZE_API = Fault("API server frozen", _freeze_api, lasts=1)
-
-
 @contextmanager
-def installed(namespace: str, tool: Breakable | None, **options: Any) -> Iterator[Redis]:
+def installed(namespace: str, tool: Breakable | None, kind: Callable[..., Redis] = Redis, **options: Any) -> Iterator[Redis]:
     """An installation of its own namespace, healthy."""
     deploy.remove(namespace, tool)
     deploy.create_namespace(namespace)
     kube.kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/enforce=restricted")
-    made = Redis(namespace=namespace, options=options)
+    made = kind(namespace=namespace, options=options)
     made.install()
     made.wait_healthy()
     yield made
     deploy.begin_removal(namespace)
-
-
-@attrs.frozen
-class Outcome:
-    """What clients were told while something happened to the primary."""
-
-    plain: Ledger
-    waited: Ledger
-    """Of clients that counted a write only when ``WAIT 1`` had confirmed it. One of them stays with the former primary."""
-    stream: Stream
-    lost: list[str]
-    """Acknowledged by the plain kind, and not there."""
-    waited_lost: list[str]
-    late: float
-    """For how many seconds a former primary acknowledged writes after it had come back: a client on its node goes on asking its pod."""
-
-
-def drill(redis: Redis, fault: Fault, tool: Breakable) -> Outcome:
-    """Writers, a publisher and a subscriber go on while it happens, and until all is well again."""
-    primary = redis.wait_healthy()
-    redis.ask(primary, "flushall")  # so that nothing is evicted, and counts as lost
-    plain = redis.ledger(tool, writers=2, pause=PAUSE_SECONDS)
-    waited = replace(plain, wait=True, writers=1, acknowledged={}, refused={})
-    beside = redis.ledger(tool, writers=1, pause=PAUSE_SECONDS, beside=primary)
-    waited_beside = replace(beside, wait=True, acknowledged=waited.acknowledged, refused={})
-    stream = Stream(plain.connect, plain.password, plain.tls, plain.enter)
-    with plain.running(), waited.running(), beside.running(), waited_beside.running(), stream.running():
-        time.sleep(SETTLED_SECONDS)
-        heal = fault.strike(redis, primary, tool)
-        try:
-            time.sleep(fault.lasts)
-            back = time.monotonic()
-        finally:
-            heal()
-        time.sleep(QUIET_SECONDS)
-        leads, healthy = redis.wait_healthy(), time.monotonic()
-        kube.poll("clients write again", lambda: max(plain.acknowledged.copy().values()) > healthy, 60, 0.1)
-    late = max([back, *beside.acknowledged.values()]) - back if leads != primary else 0.0
-    return Outcome(plain, waited, stream, plain.lost(), waited.lost(), late)
 
 
 def line(what: str, ledger: Ledger, lost: list[str]) -> str:

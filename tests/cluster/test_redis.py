@@ -6,9 +6,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.cluster import ha_redis, redis_charts
+from tests.cluster import ha_redis
 from tests.cluster.breakable import Breakable
-from tests.cluster.ha_redis import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, ROLLOUT, Fault, Redis, drill, line
+from tests.cluster.ha_redis import Redis, line
+from tests.cluster.redis_charts import Charts
+from tests.cluster.redis_drills import CRASH, CUT, DELETE, DRAIN, EMPTY, FREEZE, FREEZE_API, KILL, ROLLOUT, Fault, drill
 
 
 @pytest.fixture(scope="module")
@@ -36,10 +38,10 @@ def test_writes_survive(redis: Redis, tool: Breakable, figure: list[str], fault:
 
 
 @pytest.mark.release
-def test_the_checker_finds_what_the_handover_of_charts_loses(redis: Redis, tool: Breakable, figure: list[str]):
-    """The control. Its last: the members keep the hook."""
-    name, first = next(iter(redis_charts.WAYS.items()))
-    redis_charts.use(redis, first)
-    outcomes = [drill(redis, DELETE, tool) for _ in range(3)]
-    figure += [line(f"{DELETE.name}, {name}", each.plain, each.lost) for each in outcomes]
+def test_the_checker_finds_what_the_handover_of_charts_loses(version: str, tool: Breakable, figure: list[str]):
+    """The control."""
+    ha_redis.skip_without(tool)
+    with ha_redis.installed("sos-redis-charts", tool, Charts) as charts:
+        outcomes = [drill(charts, DELETE, tool) for _ in range(3)]
+    figure += [line(f"{DELETE.name}, as charts do", each.plain, each.lost) for each in outcomes]
     assert any(each.lost for each in outcomes)

@@ -16,7 +16,8 @@ import pytest
 from tests.authorities import Made
 from tests.cluster import ha_redis, kube
 from tests.cluster.breakable import Breakable
-from tests.cluster.ha_redis import DELETE, MOVE, SETTLED_SECONDS, Fault, Redis
+from tests.cluster.ha_redis import SETTLED_SECONDS, Redis
+from tests.cluster.redis_drills import DELETE, FREEZE, MOVE, Fault, drill
 from tests.engines.redis.ledger import Client, Ledger
 
 
@@ -225,7 +226,7 @@ def remove_members_and_freeze(redis: Redis, _primary: str, tool: Breakable) -> C
     kube.apply(redis.manifests())
     kube.poll("three are left", lambda: len(redis.pods()) == 3, 120)
     primary = kube.poll("a primary", redis.primary, 120)
-    heal = ha_redis.FREEZE.strike(redis, primary, tool)
+    heal = FREEZE.strike(redis, primary, tool)
     kube.poll("another member leads", lambda: redis.primary() != primary, 120)
     return heal
 
@@ -234,7 +235,7 @@ def remove_members_and_freeze(redis: Redis, _primary: str, tool: Breakable) -> C
 def test_a_primary_that_is_lost_right_after_members_were_removed_is_replaced(redis: Redis, tool: Breakable, figure: list[str]):
     redis.wait_healthy()
     kube.apply(redis.manifests(instances=5))
-    outcome = ha_redis.drill(redis, Fault("primary lost after members were removed", remove_members_and_freeze), tool)
+    outcome = drill(redis, Fault("primary lost after members were removed", remove_members_and_freeze), tool)
     figure.append(ha_redis.line("primary lost after members were removed", outcome.plain, outcome.lost))
     assert outcome.waited.acknowledged
     assert outcome.waited_lost == []

@@ -196,8 +196,8 @@ class Stream:
     def _listen(self) -> None:
         self.enter()
         while not self._deaf.is_set():
-            where = (self.listen or self.connect)()
-            with suppress(OSError, ValueError, TypeError), closing(Client(where, self.password, self.tls, self.patience)) as client:
+            where = self.listen or self.connect
+            with suppress(OSError, ValueError, TypeError), closing(Client(where(), self.password, self.tls, self.patience)) as client:
                 client.call("SUBSCRIBE", f"stream:{id(self)}")
                 while not self._deaf.is_set():
                     self.heard.add(int(client.read()[2]))  # type: ignore[index]

@@ -15,7 +15,7 @@ from sos_constructs.engines.redis.agent.declared import Declared, Folders, Pod
 from sos_constructs.engines.redis.agent.defaults import DEFAULTS
 from sos_constructs.engines.redis.agent.member import Own
 from sos_constructs.engines.redis.agent.resp import Door, Refused, ask
-from sos_constructs.engines.redis.agent.settings import GONE_SECONDS, TURN_SECONDS, Settings, Watcher
+from sos_constructs.engines.redis.agent.settings import GONE_SECONDS, TURN_SECONDS, Settings, Watcher, forget_answers
 from sos_constructs.engines.redis.agent.view import Known, Member, Server, View, Word
 from sos_constructs.engines.redis.settings import AT_START, OWNED, WORDS, check_parameters, computed
 from sos_constructs.runtime.loop import NotYet
@@ -170,7 +170,7 @@ def test_sentinel_forgets_a_member_that_is_gone_and_not_one_that_is_new(own: Own
 def test_sentinel_forgets_out_of_turn_that_another_one_missed_a_primary_that_answers(own: Own, flags: str, forgets: bool):
     asked = Asked()
     asked.flags, asked.peer = flags, "sentinel,master_down"
-    Watcher(own, asked, lambda: TURN_SECONDS)()
+    forget_answers(own, asked)
     assert (("SENTINEL", "RESET", "redis") in asked.take()) is forgets
 
 

@@ -1065,7 +1065,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
+              value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1295,7 +1295,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: orders-archive-a98fcae291
+            name: orders-archive-4443bf5cce
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi
@@ -1457,7 +1457,7 @@ spec:
         metadata:
           annotations:
             sidecar.istio.io/inject: "false"
-            sos-constructs/agent-digest: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
+            sos-constructs/agent-digest: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
           labels:
             team: sos
             example.org/cost-centre: "112"
@@ -1511,7 +1511,7 @@ spec:
                 - python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket
               env:
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
+                  value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1602,7 +1602,7 @@ spec:
                       apiVersion: v1
                       fieldPath: metadata.name
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
+                  value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1667,7 +1667,7 @@ spec:
               name: archive
             - configMap:
                 defaultMode: 292
-                name: orders-archive-a98fcae291
+                name: orders-archive-4443bf5cce
               name: archive-code
             - emptyDir:
                 sizeLimit: 2Gi

@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:a98fcae29144766e67cf157c40160f67e6f72878b90a62e38a2d886ac25cb422
+              value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-a98fcae291
+            name: postgres-archive-4443bf5cce
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

@@ -7,6 +7,7 @@ import signal
 import sys
 import threading
 import time
+from functools import partial
 from pathlib import Path
 
 from sos_constructs.runtime.certificates import first_certificate
@@ -24,7 +25,7 @@ from .member import Own
 from .page import add
 from .resp import Lines, ask
 from .rolling import Rolling
-from .settings import Settings, Watcher
+from .settings import ANSWERS_INTERVAL, Settings, Watcher, forget_answers
 
 STANDSTILL = 120.0
 """Seconds without a round after which the liveness probe fails, and the agent restarts."""
@@ -86,6 +87,7 @@ def run(pod: Pod, folders: Folders, port: int) -> None:
     serve(metrics, port, stale_after=STANDSTILL)
     threading.Thread(target=keep, args=("member", metrics, own.look), kwargs={"wait": own.hold.rest}, daemon=True).start()
     threading.Thread(target=keep, args=("events", metrics, lambda: own.events.listen(own.declared.watcher(own.sentinel.socket)), 0), daemon=True).start()
+    threading.Thread(target=keep, args=("answers", metrics, partial(forget_answers, own, Lines()), ANSWERS_INTERVAL), daemon=True).start()
     threading.Thread(target=own.hold.watch, daemon=True).start()
     threading.Thread(target=keep, args=("labels", metrics, Labels(own, lambda: kube, port).look), daemon=True).start()
     steps = [

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import threading
 import time
-from collections.abc import Callable, Iterable
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import replace
-from typing import Any
 
 from sos_constructs.runtime.files import write_whole
 from sos_constructs.runtime.log import log
@@ -19,6 +17,7 @@ from .declared import PORT, Declared, Folders, Pod
 from .events import Events
 from .gate import Gate
 from .hold import PAUSE, UNPAUSE, Hold
+from .questions import ANSWER_SECONDS, Ask, Questions
 from .resp import Door, Refused, Unreachable, accepts, ask
 from .view import Known, Member, Server, View, Word
 
@@ -30,8 +29,6 @@ WHOLE_INTERVAL = 1.0
 """Seconds between two looks at the mounted files, and at all that the own Sentinel says. In between it is only asked whom it names."""
 LEADER_INTERVAL = 1.0
 """Seconds between two looks of a primary at the others: after a network cut it learns in this time that it was replaced."""
-ANSWER_SECONDS = 0.5
-"""How long a server or a Sentinel may take to answer."""
 SILENT_SECONDS = 5
 """After so long without a word from its primary a replica's agent looks for it. Each Sentinel says something through the primary every two seconds."""
 OUT_OF_SERVICE_SECONDS = 3.0
@@ -40,8 +37,6 @@ GIVES_WAY_SECONDS = 3.0
 """How long a primary goes without its label after Sentinel has begun a handover. It takes one to two; after that it has failed, and clients come back."""
 
 NOT_ELECTABLE = ("CONFIG", "SET", "replica-priority", 0)
-
-Ask = Callable[..., list[Any]]
 
 
 class Own:
@@ -95,8 +90,9 @@ class Own:
         return time.monotonic() < self.gives_way_until or (server is not None and server.pauses)
 
     def _see(self, known: Word | None) -> View:
-        server = self._own_server()
-        own = Member(self.pod.name, self.pod.address, server, self._own_word(known if self.hold.seconds is None else None))
+        questions = Questions(self._ask, self.declared, self.pod.installation)
+        server = self._own_server(questions)
+        own = Member(self.pod.name, self.pod.address, server, questions.word(self.sentinel.socket, known if self.hold.seconds is None else None))
         leaving, left = self.server.folder / "leaving", self.server.folder / "left"
         view = View(
             own,
@@ -110,7 +106,7 @@ class Own:
         )
         if not self._is_settled(view) or (own.server and own.server.leads and time.monotonic() - self._looked > LEADER_INTERVAL):
             self._looked = time.monotonic()
-            view = replace(view, others=self._others())
+            view = replace(view, others=questions.members(self.known.others))
         if own.server and own.server.leads:
             # One that did not answer for a while may have been replaced meanwhile: it goes on with what it knew.
             if self._led_from[0] != own.server.run:
@@ -129,18 +125,7 @@ class Own:
             return False
         return server.in_sync and server.silent < SILENT_SECONDS and word.primary == (self.pod.address if server.leads else server.follows)
 
-    def _others(self) -> tuple[Member, ...]:
-        others = self.known.others
-        if not others:
-            return ()
-        # All questions at once: a member that does not answer must not delay the view of those that do.
-        with ThreadPoolExecutor(2 * len(others)) as together:
-            servers = together.map(lambda member: self._server(self.declared.server(member.address)), others)
-            words = together.map(lambda member: self._word(member.address), others)
-            answers = list(zip(others, servers, words, strict=True))
-        return tuple(replace(member, server=server, word=word, waits="" if server else member.waits) for member, server, word in answers)
-
-    def _own_server(self) -> Server | None:
+    def _own_server(self, questions: Questions) -> Server | None:
         """As it is now. If it leads and stood still, it is held."""
         before = self.view.own.server
         leads, woke = before is not None and before.leads, self.hold.woke.is_set()
@@ -148,37 +133,12 @@ class Own:
         if leads and woke:
             with suppress(Unreachable, Refused):
                 self._own(PAUSE)
-        server = self._server(self.declared.server(self.server.socket), last=PAUSE if leads else ())
+        server = questions.server(self.server.socket, last=PAUSE if leads else ())
         if leads and (woke or server is None):
             self.hold.begin(self.view)
         elif server is None:
             self.hold.go_on()
         return server
-
-    def _server(self, door: Door, last: tuple[object, ...] = ()) -> Server | None:
-        with suppress(Unreachable, Refused):
-            (info,) = self._ask(door, ("INFO", "server", "replication", "persistence", "keyspace"), seconds=ANSWER_SECONDS, last=last)
-            return Server.of(info)
-        return None
-
-    def _own_word(self, known: Word | None) -> Word | None:
-        """Of the own Sentinel.
-
-        :param known: what it said a moment ago, which holds while it names the same primary.
-        """
-        if known is not None:
-            with suppress(Unreachable, Refused):
-                question = "SENTINEL", "GET-PRIMARY-ADDR-BY-NAME", self.pod.installation
-                (named,) = self._ask(self.declared.watcher(self.sentinel.socket), question, seconds=ANSWER_SECONDS)
-                return known if named[0] == known.primary else self._word(self.sentinel.socket)
-            return None
-        return self._word(self.sentinel.socket)
-
-    def _word(self, where: str) -> Word | None:
-        questions = [("SENTINEL", question, self.pod.installation) for question in ("PRIMARY", "GET-PRIMARY-ADDR-BY-NAME", "PRIMARY")]
-        with suppress(Unreachable, Refused):
-            return Word.of(*self._ask(self.declared.watcher(where), *questions, seconds=ANSWER_SECONDS))
-        return None
 
     def _do(self, act: decide.Act) -> None:
         if isinstance(act, decide.StartServer):

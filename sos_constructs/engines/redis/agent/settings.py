@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 
 from sos_constructs.runtime.log import log
 from sos_constructs.runtime.loop import NotYet
 
 from .configuration import quorum
 from .defaults import DEFAULTS
-from .member import Ask, Own
-from .resp import Door, Refused, ask
+from .member import Own
+from .questions import Ask
+from .resp import Door, Refused, Unreachable, ask
 
 GONE_SECONDS = 10.0
 """How long Sentinel names a member that has no pod until it is gone. A new member's Sentinel is heard before the API server tells of its pod."""
@@ -26,6 +28,8 @@ TILT = ("TILT-PERIOD", 3000)
 
 Three times ``INFO-PERIOD``, as in Sentinel's defaults. It has also heard the other Sentinels by then, which speak every two seconds.
 """
+ANSWERS_INTERVAL = 0.5
+"""Seconds between two runs of ``forget_answers``: half of the time after which Sentinel misses a primary."""
 TURN_SECONDS, PAUSE_SECONDS = 10, 3
 """How long a member's turn to forget lasts. In its last seconds nobody begins: a Sentinel that has forgotten needs one or two to know all replicas again."""
 
@@ -110,9 +114,6 @@ class Watcher:
     def _forget(self, door: Door) -> None:
         """Sentinel counts members that are gone among those whose majority decides, until it forgets all and finds those that are there.
 
-        Valkey 9.1 also keeps another Sentinel's answer that the primary is down, even after a failover. With it one Sentinel alone has a quorum,
-        and replaces a primary that takes writes. That loses confirmed writes, so it does not wait for this member's turn.
-
         The primary names the replicas. While it is lost, a Sentinel that forgets could not replace it any more.
         """
         own, name, now = self._own, self._own.pod.installation, self._clock()
@@ -121,14 +122,22 @@ class Watcher:
         gone = {_read(each)["ip"] for each in (*replicas, *sentinels)} - {own.pod.address, *(member.address for member in own.known.others)}
         self._gone = {address: self._gone.get(address, now) for address in gone}
         forgotten = sorted(address for address, since in self._gone.items() if now - since >= GONE_SECONDS)
-        if not _answers(_read(primary)):
-            return
-        if any("master_down" in _read(each)["flags"] for each in sentinels):
-            self._ask(door, ("SENTINEL", "RESET", name))
-            log("info", "sentinel", "forgets old answers that the primary is down")
-        elif forgotten and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
+        if _answers(_read(primary)) and forgotten and is_turn(int(own.pod.name.rpartition("-")[2]), own.declared.instances, now):
             self._ask(door, ("SENTINEL", "RESET", name))
             log("info", "sentinel", "forgets members that are gone", addresses=forgotten)
+
+
+def forget_answers(own: Own, ask: Ask = ask) -> None:
+    """The step ``answers``. Valkey 9.1 keeps another Sentinel's answer that the primary is down, even after a failover.
+
+    With it one Sentinel alone has a quorum, and replaces a primary that takes writes. That loses confirmed writes, so this waits for no turn.
+    """
+    door, name = own.declared.watcher(own.sentinel.socket), own.pod.installation
+    with suppress(Unreachable):  # it may not have started yet
+        sentinels, primary = ask(door, ("SENTINEL", "SENTINELS", name), ("SENTINEL", "PRIMARY", name))
+        if _answers(_read(primary)) and any("master_down" in _read(each)["flags"] for each in sentinels):
+            ask(door, ("SENTINEL", "RESET", name))
+            log("info", "answers", "Sentinel forgets old answers that the primary is down")
 
 
 def is_turn(number: int, instances: int, now: float) -> bool:
