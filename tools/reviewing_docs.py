@@ -82,10 +82,13 @@ The API server takes some changes in one cluster and refuses them in another. Fo
 $ kubectl get pvc,sc,pods,jobs,services,crds -A -o yaml | sosctl diff main --live -
 ```
 
-Objects match by kind, namespace and name. Give all StorageClasses or none: one that is not listed counts as missing.
+Only objects whose manifests differ are judged, and texts that only the cluster has are hidden. To see all drift, give the cluster's objects as the old side.
+Give all StorageClasses or none: one that is not listed counts as missing.
 Where CI cannot read the cluster, use `--strict`. An uncertain verdict then has the exit code of `forbidden`.
 
-`sosctl diff` does not know a cluster's quotas, admission policies and webhooks. `kubectl apply --dry-run=server` does.
+`sosctl diff` judges the change from one valid manifest to another.
+It does not know a cluster's quotas, IP families, free ports, admission policies and webhooks.
+`kubectl apply --dry-run=server` checks those.
 
 ## The picture
 

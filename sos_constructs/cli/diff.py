@@ -77,7 +77,7 @@ def diff(
             raise ReviewInputError("--live and the manifests cannot both be standard input")
         with progress("Comparing manifests"):
             known: dict[str, Any] = {}
-            result = review(load(old, known=known), load(new, known=known), None if live is None else load(live))
+            result = review(load(old, known=known), load(new, known=known), None if live is None else load(live, live=True))
     except ReviewInputError as error:
         Console(stderr=True, highlight=False, soft_wrap=True).print(f"sosctl: {error}.", style="red", markup=False)
         raise typer.Exit(UNUSABLE) from None

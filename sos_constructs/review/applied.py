@@ -12,10 +12,11 @@ from typing import Any
 
 from sos_constructs.core.apply_limit import LAST_APPLIED
 from sos_constructs.kube.reading import get, mapping, words
-from sos_constructs.review.filled import with_cleared
+from sos_constructs.review.filled import FILLED, with_cleared
 from sos_constructs.review.model import Hidden, Manifest
 from sos_constructs.review.state import State
 from sos_constructs.review.stored import facts, stored, type_of
+from sos_constructs.review.transitions import may_omit_family
 
 #: What stays as it is when it is cleared, also if the last apply set it. Addresses and ports are the server's to give
 #: (pkg/registry/core/service/storage/storage.go, patchAllocatedValues).
@@ -47,7 +48,7 @@ def applied(old: Manifest, new: Manifest, state: State) -> tuple[Manifest, Manif
     if kind is None or type_of(now) != kind:
         return live, stored(new)
     metadata = {**new["metadata"], "annotations": mapping(get(new, "metadata", "annotations"))}  # kubectl adds one, so those of others stay
-    owned = _owned(old)
+    owned = _owned(now) or _owned(old)
     if isinstance(metadata.get("finalizers"), list):  # merged as a set
         declared = {*words(get(owned, "metadata", "finalizers"))} | {*words(metadata["finalizers"])}
         metadata["finalizers"] = [*metadata["finalizers"], *(name for name in words(get(live, "metadata", "finalizers")) if name not in declared)]
@@ -56,6 +57,8 @@ def applied(old: Manifest, new: Manifest, state: State) -> tuple[Manifest, Manif
         after = {**after, "spec": {"priority": priority, **mapping(after.get("spec"))}}
     if live.get("immutable") is True:  # where even an empty map beside none is another content (ValidateConfigMapUpdate, ValidateSecretUpdate)
         after = {**after, **{name: {} for name in ("data", "binaryData") if isinstance(new.get(name), Mapping) and name not in {*live, *after}}}
+    if kind == "core.v1.Service" and not state.known and may_omit_family(live.get("spec"), after.get("spec")):
+        live = {**live, "spec": {**live["spec"], "ipFamilies": [*live["spec"]["ipFamilies"], FILLED]}}
     return with_cleared(live, new, state), after
 
 
@@ -76,7 +79,7 @@ def _owned(old: Manifest) -> Manifest:
     note = get(old, "metadata", "annotations", LAST_APPLIED)
     found = note.fields if isinstance(note, Hidden) else None
     if isinstance(note, str):
-        with suppress(ValueError):
+        with suppress(ValueError, RecursionError):
             found = json.loads(note)
     return found if isinstance(found, Mapping) else {} if get(old, "metadata", "uid") else old
 

@@ -23,6 +23,8 @@ _LIVE = "Kubernetes documentation, Controllers: desired state is acted on when i
 METADATA = (
     Row(id="cluster-filled-fixed", kinds=("/PersistentVolumeClaim", "/Pod"), fields=("spec **",), when="may have been set by the cluster", consequence=Consequence.RECREATE, uncertain="state unknown",
         why="The cluster may have filled this field in. Then it is fixed, and the API server refuses another value: leave the field out, or delete and create the object.", source=_APPLY),
+    Row(id="service-one-family", kinds=("/Service",), fields=("spec ipFamilies []",), when="was set by the cluster", consequence=Consequence.RELOAD, uncertain="state unknown",
+        why="The API server refuses it if the Service has got a second IP family: name both, or set ipFamilyPolicy: SingleStack.", source="pkg/registry/core/service/storage/alloc.go, initIPFamilyFields"),
     Row(id="cluster-filled", kinds=ANY, fields=("**",), when="was set by the cluster", consequence=Consequence.RELOAD,
         why="The cluster may have filled this field in. Then kubectl apply clears it: leave the field out.", source=_APPLY),
     Row(id="claim-first-class", kinds=("/PersistentVolumeClaim",), fields=("spec storageClassName", f"metadata annotations {OLD_CLASS}"), when="gets its first class", consequence=Consequence.RELOAD,
@@ -31,6 +33,10 @@ METADATA = (
         why="The class of a claim is fixed, in this old annotation too: make another claim and move the data.", source="pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate"),
     Row(id="namespace-pod-security", kinds=("/Namespace",), fields=("metadata labels pod-security.kubernetes.io/*",), consequence=Consequence.RECREATE,
         why="Pod Security looks at pods when they are created: running ones stay, and one that the new level refuses cannot come back.", source="Kubernetes documentation, Pod Security Admission"),
+    Row(id="late-finalizer", kinds=ANY, fields=("metadata finalizers **",), when="added while it is deleted", consequence=Consequence.FORBIDDEN,
+        why="An object that is being deleted takes no new finalizer: wait until it is gone, and apply again.", source="apimachinery, pkg/api/validation/objectmeta.go, ValidateNoNewFinalizers"),
+    Row(id="pod-annotations", kinds=("/Pod",), fields=("metadata annotations container.apparmor.security.beta.kubernetes.io/*", "metadata annotations kubernetes.io/config.mirror"), consequence=Consequence.FORBIDDEN,
+        why="This annotation is fixed in a pod: delete and create it.", source="pkg/apis/core/validation/validation.go, ValidatePodSpecificAnnotationUpdates"),
     Row(id="pod-labels", kinds=("/Pod",), fields=("metadata labels **",), consequence=Consequence.RELOAD,
         why="Services, policies and controllers that select by this label see the pod come or go at once.", source="Kubernetes documentation, Labels and Selectors"),
     Row(id="metadata", kinds=ANY, fields=("metadata labels **", "metadata annotations **", "apiVersion"), consequence=Consequence.NONE,
@@ -38,9 +44,15 @@ METADATA = (
 )
 
 NETWORK = (
-    Row(id="service-external-name", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **"), when="from or to ExternalName", consequence=Consequence.RELOAD,
+    Row(id="service-external-name", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **", "spec ipFamilies **"), when="from or to ExternalName", consequence=Consequence.RELOAD,
         why="From or to a Service without an address of its own: clients get another answer from DNS.", source=_SERVICE),
-    Row(id="service-address", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **"), consequence=Consequence.FORBIDDEN, uncertain="the cluster chose",
+    Row(id="service-dual-stack", kinds=("/Service",), fields=("spec clusterIPs **", "spec ipFamilies **"), when="keeps the first one", consequence=Consequence.RELOAD, uncertain="the cluster chose",
+        why="A Service may get or lose its second IP family. The API server refuses another first one, unless the Service is headless.", source=_SERVICE),
+    Row(id="service-headless", kinds=("/Service",), fields=("spec type",), when="stays headless", consequence=Consequence.FORBIDDEN,
+        why="A headless Service never gets an address, and this type needs one: delete and create it.", source=_SERVICE),
+    Row(id="service-health-check", kinds=("/Service",), fields=("spec healthCheckNodePort",), when="keeps its health check", consequence=Consequence.FORBIDDEN, uncertain="the cluster chose",
+        why="The port of the health check is fixed: apply externalTrafficPolicy: Cluster first, or delete and create the Service.", source=_SERVICE),
+    Row(id="service-address", kinds=("/Service",), fields=("spec clusterIP **", "spec clusterIPs **", "spec ipFamilies **"), consequence=Consequence.FORBIDDEN, uncertain="the cluster chose",
         why="A Service keeps its address: delete and create it; until its clients look the name up again they are cut off.", source=_SERVICE),
     Row(id="service-class", kinds=("/Service",), fields=("spec loadBalancerClass",), when="stays a LoadBalancer", consequence=Consequence.FORBIDDEN,
         why="The class of a load balancer is fixed: delete and create the Service, which brings another external address.", source=f"{_SERVICE}, validateLoadBalancerClassField"),
@@ -84,9 +96,10 @@ POLICY = (
 )
 
 _FIXED = {
-    "/Node": ("spec podCIDR **", "spec podCIDRs **", "spec providerID"),
+    "/Node": ("spec podCIDR **", "spec podCIDRs **", "spec providerID", "spec externalID"),
     "apps/ControllerRevision": ("data **",),
     "discovery.k8s.io/EndpointSlice": ("addressType",),
+    "events.k8s.io/Event": ("action", "deprecated* **", "eventTime", "note", "reason", "regarding **", "related **", "reporting*", "type"),
     "networking.k8s.io/IPAddress": ("spec **",),
     "networking.k8s.io/ServiceCIDR": ("spec cidrs **",),
     "resource.k8s.io/ResourceClaim": ("spec **",),
@@ -100,6 +113,10 @@ _FIXED = {
 """Fields that never change, of kinds that few people write themselves."""
 
 FIXED = (
+    Row(id="node-first-set", kinds=("/Node",), fields=("spec podCIDR", "spec podCIDRs", "spec providerID"), when="was not there", consequence=Consequence.RELOAD, uncertain="state unknown",
+        why="A node may get it once. The API server refuses it if a controller has set another value.", source="pkg/apis/core/validation/validation.go, ValidateNodeUpdate"),
+    Row(id="second-service-range", kinds=("networking.k8s.io/ServiceCIDR",), fields=("spec cidrs []",), when="a second one is added", consequence=Consequence.RELOAD,
+        why="Services may get addresses of the second IP family from now on.", source="pkg/apis/networking/validation/validation.go, ValidateServiceCIDRUpdate"),
     *(
         Row(id=f"fixed-{kind.partition('/')[2].lower()}", kinds=(kind,), fields=fields, consequence=Consequence.FORBIDDEN,
             why="Fixed once it is created: delete and create the object, or give it another name.", source=f"pkg/apis, validation.go of the group, Validate{kind.partition('/')[2]}Update")

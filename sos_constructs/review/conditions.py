@@ -7,7 +7,7 @@ from typing import Any
 
 from sos_constructs.kube.reading import get, mapping, selects, words
 from sos_constructs.registry import engines
-from sos_constructs.review import hooks
+from sos_constructs.review import hooks, transitions
 from sos_constructs.review.amounts import amount
 from sos_constructs.review.filled import FILLED
 from sos_constructs.review.model import MISSING, Difference, Hidden, Key, Manifest
@@ -57,6 +57,11 @@ class Context:
     @property
     def after(self) -> Any:
         return self.difference.after
+
+    @property
+    def specs(self) -> tuple[Any, Any]:
+        """The old one and the new one."""
+        return self.old.get("spec"), self.new.get("spec")
 
     @property
     def own_readers(self) -> list[Use]:
@@ -126,6 +131,11 @@ def _stored_version_gone(context: Context) -> bool:
     return context.after is MISSING and (get(context.before, "storage") is True or get(context.before, "name") in words(context.state.status("storedVersions")))
 
 
+def _late_finalizer(context: Context) -> bool:
+    before, after = ({*words(get(side, "metadata", "finalizers"))} for side in (context.old, context.new))
+    return bool(get(context.state.given, "metadata", "deletionTimestamp") and after - before)
+
+
 def _fixed_if_filled(context: Context) -> bool:
     return context.before == FILLED or (context.before is MISSING and not context.state.known and context.difference.path[-1].name == "volumeName")
 
@@ -178,7 +188,19 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "other scopes": lambda c: {*words(get(c.old, "spec", "scopes"))} != {*words(get(c.new, "spec", "scopes"))},
     "was set": lambda c: bool(get(c.old, *(step.name for step in c.difference.path[:2]))),
     "was there": lambda c: c.before is not MISSING,
+    # Of fields that may change in some ways only
+    "a second one is added": lambda c: c.before is MISSING and c.difference.path[-1].name == "1",
+    "adds no gate": lambda c: transitions.adds_no_gate(*c.specs),
+    "gets the label's stable name": lambda c: transitions.becomes_stable(c.before, c.after),
+    "is gated, and only asks for more": lambda c: transitions.narrows_gated_pod(*c.specs),
+    "keeps all tolerations": lambda c: transitions.keeps_tolerations(*c.specs),
+    "keeps its health check": lambda c: all(map(transitions.needs_health_check, c.specs)),
+    "keeps the first one": lambda c: transitions.keeps_primary(*c.specs, c.difference.path[1].name),
+    "names the default": lambda c: c.before is MISSING and c.after == "default",
+    "other affinity to pods": lambda c: not transitions.same_pod_affinity(*(get(spec, "template", "spec") for spec in c.specs)),
+    "stays headless": lambda c: c.after in ("NodePort", "LoadBalancer") and get(c.new, "spec", "clusterIP") == "None",
     # By the state in the cluster
+    "added while it is deleted": _late_finalizer,
     "cleared after it took effect": lambda c: c.after in (MISSING, "") and bool(c.state.status("currentVolumeAttributesClassName")),
     "gets its first class": _first_class,
     "is not bound": lambda c: c.state.known and c.state.status("phase") != "Bound",

@@ -40,6 +40,8 @@ def _pod(fields: Fields) -> None:
     """Of pods themselves, not of those in templates."""
     spec = fields.setdefault("spec", {})
     spec.setdefault("enableServiceLinks", True)
+    if spec.get("terminationGracePeriodSeconds", 0) < 0:
+        spec["terminationGracePeriodSeconds"] = 1
     if "priorityClassName" not in spec:
         spec.setdefault("priority", 0)
     spec.setdefault("preemptionPolicy", "PreemptLowerPriority")  # as every class has it that does not say otherwise
@@ -54,7 +56,8 @@ def _pod(fields: Fields) -> None:
 def _service(fields: Fields) -> None:
     kind = fields.get("type", "ClusterIP")
     if kind != "ExternalName":
-        fields.setdefault("ipFamilyPolicy", "SingleStack")
+        only_a_name = fields.get("clusterIP") == "None" and not fields.get("selector")
+        fields.setdefault("ipFamilyPolicy", "RequireDualStack" if only_a_name else "SingleStack")
     if fields.get("sessionAffinity") == "ClientIP":
         fields.setdefault("sessionAffinityConfig", {"clientIP": {"timeoutSeconds": 10800}})
     else:

@@ -18,7 +18,7 @@ from sos_constructs.review.hooks import forced
 from sos_constructs.review.model import MISSING, Change, Difference, Event, Key, Manifest, Manifests, ObjectChange, Review, Step
 from sos_constructs.review.rows import matches_kind, matches_path, names_path
 from sos_constructs.review.state import State
-from sos_constructs.review.stored import misspelt, type_of
+from sos_constructs.review.stored import misspelt, stored, type_of
 from sos_constructs.review.usage import Use, uses
 
 from attrs import evolve, frozen
@@ -81,6 +81,8 @@ def review(old: Manifests, new: Manifests, live: Manifests | None = None) -> Rev
     for pair, changes in found:
         wrong = tuple(misspelt(pair.new)) if pair.new else ()
         judged = [_judge(around.context(pair, change, wrong)) for change in changes]
+        if live and pair.event == "changed" and pair.state.given is not old.get(pair.key):
+            judged = [_discreet(change, old.get(pair.key)) for change in judged]
         ordered = tuple(sorted(judged, key=lambda change: -change.consequence))
         objects.append(ObjectChange(pair.key, str((pair.new or pair.old)["apiVersion"]), pair.event, ordered))
     return Review(tuple(sorted(objects, key=lambda changed: -changed.consequence)))
@@ -91,7 +93,6 @@ def _pairs(old: Manifests, new: Manifests, live: Manifests, readers: Readers) ->
     gone = _by_stem({key for key in old.keys() - new.keys() if (key.kind, key.namespace, key.name) not in readers})
     come = _by_stem(new.keys() - old.keys())
     renamed = {come[stem][0]: keys[0] for stem, keys in gone.items() if len(keys) == len(come.get(stem, ())) == 1}
-    others = {**old, **live, **new}
     for key in sorted({*old, *new} - {*renamed.values()}):
         event: Event = "replaced" if key in renamed else "changed" if key in old and key in new else "added" if key in new else "removed"
         before, after = old.get(renamed.get(key, key), NOTHING), new.get(key, NOTHING)
@@ -100,11 +101,37 @@ def _pairs(old: Manifests, new: Manifests, live: Manifests, readers: Readers) ->
         if event == "removed" and (get(before, "metadata", "ownerReferences") or _of_every_namespace(key, before)):  # made by a controller
             continue
         # A custom resource has defaults that only its definition knows. The values of a Secret in the cluster are not in version control.
-        consulted = event == "changed" and type_of(after) and key.kind != "Secret"
-        state = State(live.get(key, before) if consulted else before, others, live)
+        there = _in_cluster(key, live) if event in ("added", "changed") and type_of(after) and key.kind != "Secret" else None
+        if there and not before:  # new in the manifests only
+            event, before = "changed", there
+        state = State(there or before, old, new, live)
         if before and after:
             before, after = applied(before, after, state)
         yield _Pair(key, event, before, after, state)
+
+
+def _in_cluster(key: Key, live: Manifests) -> Manifest | None:
+    """A manifest that names no namespace stands for the only object of its kind and name."""
+    if key in live or key.namespace:
+        return live.get(key)
+    found = [each for other, each in live.items() if other.name == key.name and other._replace(namespace="") == key]
+    return {**found[0], "metadata": {**found[0]["metadata"], "namespace": None}} if len(found) == 1 else None
+
+
+def _discreet(change: Change, old: Manifest | None) -> Change:
+    """Without an old value that only the cluster has: it may be a password that was put in on the way there."""
+    difference = change.difference
+    known = [*_texts(stored(old))] if old else []
+    if all(any(text in each for each in known) for text in _texts(difference.before)):
+        return change
+    return evolve(change, difference=evolve(difference, before="(as in the cluster)", lines=()))
+
+
+def _texts(value: object) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    for each in value.values() if isinstance(value, Mapping) else value if isinstance(value, list) else ():
+        yield from _texts(each)
 
 
 def _of_every_namespace(key: Key, manifest: Manifest) -> bool:

@@ -36,13 +36,14 @@ class ReviewInputError(ValueError):
     """Input that cannot be compared. Its text is one clear sentence without a value."""
 
 
-def load(source: str, folder: Path | None = None, known: dict[str, Any] | None = None) -> Manifests:
+def load(source: str, folder: Path | None = None, known: dict[str, Any] | None = None, *, live: bool = False) -> Manifests:
     """The objects of ``source`` by key, with the values of Secrets hidden.
 
     :param source: a folder (every YAML and JSON file below it), a file, ``-`` for standard input, or a Git revision: ``main:dist``,
         ``HEAD~1:dist/app.yaml``; ``main`` alone is its ``dist/``. What exists as a path is taken as a path.
     :param folder: what relative paths and the revision start from (default: the current folder).
     :param known: the same dict for both sides of a comparison: documents that are alike are read once.
+    :param live: whether it must be the output of ``kubectl get``, which may be an empty list.
     :raises ReviewInputError: nothing of that name, what kubectl does not read either, no object at all, or the same object twice.
     """
     base = folder or Path()
@@ -54,12 +55,14 @@ def load(source: str, folder: Path | None = None, known: dict[str, Any] | None =
     for where, data in texts:
         for given in _objects(data, where, known):
             key, manifest = _placed(_key(given, where), given)
+            if live and not manifest["metadata"].get("uid"):
+                raise ReviewInputError(f"{where}: {key} has no uid, so it is not from a cluster; give the output of kubectl get")
             if GENERATED in key.name:
                 key = _numbered(key, found)
             elif key in found:
                 raise ReviewInputError(f"{where}: {key} is there twice" + (f", also in {seen[key]}" if seen[key] != where else ""))
             found[key], seen[key] = _hide(manifest), where
-    if not found:
+    if not found and not live:
         raise ReviewInputError(f"{'standard input' if source == STANDARD_INPUT else source}: there is no Kubernetes object in it")
     return found
 

@@ -18,12 +18,14 @@ class State:
     """Of one object. ``None`` means that the input does not say.
 
     :param given: the object before the change, with its status if it comes from a cluster.
-    :param others: all known objects, as they will be.
-    :param live: those that were given as the cluster's.
+    :param old: all manifests before the change.
+    :param new: all manifests after it.
+    :param live: the objects that were given as the cluster's.
     """
 
     given: Manifest = field(factory=dict[str, Any])
-    others: Manifests = field(factory=dict[Key, Manifest])
+    old: Manifests = field(factory=dict[Key, Manifest])
+    new: Manifests = field(factory=dict[Key, Manifest])
     live: Manifests = field(factory=dict[Key, Manifest])
 
     @property
@@ -43,9 +45,13 @@ class State:
             name = get(self.given, "spec", "storageClassName")
         if not name:
             return False if name == "" or self.known else None
-        if found := self.others.get(Key("storage.k8s.io", "StorageClass", "", str(name))):
-            return found.get("allowVolumeExpansion") is True
-        return False if any(key.kind == "StorageClass" for key in self.live) else None
+        key = Key("storage.k8s.io", "StorageClass", "", str(name))
+        old, new, live = (get(side.get(key), "allowVolumeExpansion") for side in (self.old, self.new, self.live))
+        listed = any(each.kind == key.kind for each in self.live)
+        now = [live] if listed else [old] if key in self.old else []
+        later = [new] if key in self.new and (not now or old is not None or new is not None) else []
+        found = {each is True for each in now + later}  # if they differ, it depends on which of class and claim is applied first
+        return found.pop() if len(found) == 1 else None
 
     @property
     def mounts_token(self) -> bool | None:
@@ -53,5 +59,6 @@ class State:
         if (own := get(self.given, "spec", "automountServiceAccountToken")) is not None:
             return own is True
         name = get(self.given, "spec", "serviceAccountName") or get(self.given, "spec", "serviceAccount") or "default"
-        account = self.others.get(Key("", "ServiceAccount", str(get(self.given, "metadata", "namespace") or ""), str(name)))
+        key = Key("", "ServiceAccount", str(get(self.given, "metadata", "namespace") or ""), str(name))
+        account = self.live.get(key) or self.old.get(key)
         return get(account, "automountServiceAccountToken") is not False if account or name == "default" else None

@@ -14,7 +14,7 @@ from sos_constructs.review import Consequence
 import pytest
 from typer.testing import CliRunner
 
-from tests.review.examples import EXAMPLES, Example
+from tests.review.examples import EXAMPLES, Example, put
 from tests.review.server import states
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -144,7 +144,7 @@ def test_a_larger_claim_is_judged_by_the_cluster(tmp_path: Path, state: states.I
     old, new = tmp_path / "old.json", tmp_path / "new.json"
     old.write_text(json.dumps(state.given))
     new.write_text(json.dumps(states.changed(state.given, states.UPDATES["larger"])))
-    live = json.dumps({"apiVersion": "v1", "kind": "List", "items": [state.printed(), *states.CLASSES]})
+    live = json.dumps({"apiVersion": "v1", "kind": "List", "items": [state.printed(), *(put(each, "metadata.uid", "1") for each in states.CLASSES)]})
     done = CliRunner().invoke(app, ["diff", str(old), str(new), *options], input=live)
     assert done.exit_code == code
     assert done.stdout.startswith("1 object: 1 changed.")

@@ -12,7 +12,7 @@ import pytest
 
 from tests.cluster import kube
 from tests.review.examples import manifests
-from tests.review.server import asking, recorded, states
+from tests.review.server import asking, recorded, states, transitions
 from tests.review.server.cases import Case, clearing
 from tests.review.server.samples import Object, samples
 from tests.review.test_verdicts import between, fault, read, refused
@@ -62,9 +62,25 @@ def check(verdicts: dict[Case, str], printed: dict[str, Object]) -> None:
 def test_the_server_judges_by_the_state_as_we_do(state: states.InCluster):
     with states.made(state) as printed:
         for name, new, is_refused in state.updates():
-            done = kube.run("apply", "--dry-run=server", "--validate=false", "-f", "-", stdin=json.dumps(new))
-            assert ("is invalid" in done.stderr or "Forbidden" in done.stderr) == bool(done.returncode) == is_refused, (name, done.stderr)
+            assert server_refuses(new) == is_refused, name
             assert any(map(refused, between(state.given, new, states.live(printed)))) == is_refused, name
+
+
+def test_the_server_takes_the_transitions_that_we_take():
+    updates = transitions.updates()
+    objects = [old for old, _, _ in updates.values()]
+    try:
+        live = manifests(*json.loads(states.do(objects, "apply", "--validate=false", "--output=json"))["items"])
+        said = {name: (verdict, server_refuses(new), any(map(refused, between(old, new, live)))) for name, (old, new, verdict) in updates.items()}
+    finally:
+        states.do(objects, "delete", "--ignore-not-found", "--wait=false")
+    assert {name: verdicts for name, verdicts in said.items() if len({*verdicts}) > 1} == {}
+
+
+def server_refuses(given: Object) -> bool:
+    done = kube.run("apply", "--dry-run=server", "--validate=false", "-f", "-", stdin=json.dumps(given))
+    assert not done.returncode or "is invalid" in done.stderr or "Forbidden" in done.stderr, done.stderr
+    return bool(done.returncode)
 
 
 def test_what_kubectl_prints_of_an_object_is_what_was_applied():

@@ -392,6 +392,7 @@ EXAMPLES = [
     Example("cronjob", CRON_JOB, put(CRON_JOB, "spec.schedule", "0 0 2 1 *")),
     Example("pod-image", POD, put(POD, "spec.containers.0.image", "registry.k8s.io/pause:3.9")),
     Example("pod-tolerations", POD, put(POD, "spec.tolerations", [{"key": "review", "operator": "Exists"}])),
+    Example("late-finalizer", put(POD, "metadata.deletionTimestamp", "2026-01-01T00:00:00Z"), put(POD, "metadata.finalizers", ["a.b/c"]), needs="a deletion"),
     Example("pod-deadline", POD, put(POD, "spec.activeDeadlineSeconds", 600)),
     Example("pod-fixed", POD, put(POD, "spec.containers.0.resources.limits.cpu", "200m")),
     Example("pod-fixed", POD, put(POD, "spec.hostNetwork", True)),

@@ -16,7 +16,7 @@ from sos_constructs.review.sources import _hide, _key
 import pytest
 
 from tests.review import examples
-from tests.review.server import recorded, states
+from tests.review.server import recorded, states, transitions
 from tests.review.server.asking import CHANGED, POD_CHANGED, REFUSED, SAME
 from tests.review.server.cases import Case
 from tests.review.server.samples import Object, samples
@@ -90,9 +90,14 @@ def test_a_verdict_that_depends_on_the_cluster_is_uncertain_without_it_and_right
         assert any(map(refused, found)) == is_refused or any(change.uncertain for change in found), name
 
 
+def test_fields_that_may_change_in_some_ways_only():
+    assert [name for name, (old, new, verdict) in transitions.updates().items() if any(map(refused, between(old, new))) != verdict] == []
+
+
 def test_every_row_is_tried():
     tried = {change.row for case in RECORDED for change in changes(case)} | {example.row for example in examples.EXAMPLES}
     tried |= {change.row for each in states.ALL for _, new, _ in each.updates() for change in between(each.given, new, states.live(each.printed()))}
+    tried |= {change.row for old, new, _ in transitions.updates().values() for change in between(old, new)}
     assert ROWS.keys() - tried == {examples.TOGETHER[2]}
 
 

@@ -83,6 +83,7 @@ def _claim(name: str, fields: Fields) -> Object:
 _BOUND: Object = {"phase": "Bound", "capacity": {"storage": "2Gi"}}
 _SLOW, _CLEARED = {CLASS: GROWS, ATTRIBUTES: "slow"}, ("no attributes", "empty attributes")
 _SUSPENDED = {"spec.suspend": True, "spec.managedBy": "example.com/nobody"}
+_DEFINITION = changed(DEFINITION, {"metadata.name": "reviews.states.example.com", "spec.group": "states.example.com"})
 _VERSIONS = [version["name"] for version in DEFINITION["spec"]["versions"]]
 BOUND = InCluster(_claim("bound", {CLASS: GROWS}), _BOUND, takes=("larger", "attributes"), refuses=("smaller", "volume", "no volume", "other class"))
 PENDING = InCluster(_claim("pending", {CLASS: GROWS}), {"phase": "Pending"}, takes=("volume",), refuses=("larger", "smaller", "attributes"))
@@ -98,8 +99,8 @@ ALL = (
     InCluster(_claim("modifying", _SLOW), _BOUND | {"currentVolumeAttributesClassName": None}, takes=_CLEARED),
     InCluster(_named("waiting", JOB, _SUSPENDED), {}, takes=("nodes",)),
     InCluster(_named("begun", JOB, _SUSPENDED), {"startTime": "2026-01-01T00:00:00Z"}, refuses=("nodes",)),
-    InCluster(DEFINITION, {"storedVersions": _VERSIONS[:1]}, takes=("no version",)),
-    InCluster(DEFINITION, {"storedVersions": _VERSIONS}, refuses=("no version",)),
+    InCluster(_DEFINITION, {"storedVersions": _VERSIONS[:1]}, takes=("no version",)),
+    InCluster(_DEFINITION, {"storedVersions": _VERSIONS}, refuses=("no version",)),
 )
 
 
@@ -108,12 +109,12 @@ def made(state: InCluster) -> Iterator[Object]:
     """The object in this state, as ``kubectl get`` prints it. This writes the status as a storage driver or a controller would."""
     objects = [*CLASSES, *([_volume(state)] if state.bound else []), state.given]
     try:
-        _do(objects, "apply", "--validate=false")
+        do(objects, "apply", "--validate=false")
         if state.bound:
-            _do([state.given], "wait", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s")
-        yield json.loads(_do([state.given], "patch", "--subresource=status", "--type=merge", "--patch", json.dumps({"status": state.status}), "--output=json"))
+            do([state.given], "wait", "--for=jsonpath={.status.phase}=Bound", "--timeout=120s")
+        yield json.loads(do([state.given], "patch", "--subresource=status", "--type=merge", "--patch", json.dumps({"status": state.status}), "--output=json"))
     finally:
-        _do(objects, "delete", "--ignore-not-found", "--timeout=120s")
+        do(objects, "delete", "--ignore-not-found", "--timeout=120s")
 
 
 def _volume(state: InCluster) -> Object:
@@ -123,7 +124,7 @@ def _volume(state: InCluster) -> Object:
     return changed(VOLUME, {"metadata.name": state.name, "spec.capacity.storage": "2Gi", "spec.claimRef": claim, **source})
 
 
-def _do(objects: list[Object], *arguments: str) -> str:
+def do(objects: list[Object], *arguments: str) -> str:
     done = kubectl(*arguments, "--filename=-", stdin="\n".join(map(json.dumps, objects)))
     assert done.returncode == 0, done.stderr
     return done.stdout
