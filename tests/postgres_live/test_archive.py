@@ -228,8 +228,11 @@ def test_a_drill_finds_what_is_broken(
     assert reason in said.splitlines()[-1], said
 
 
-@pytest.mark.parametrize("settings", [pytest.param([], marks=pytest.mark.deep), ["default_transaction_read_only = on", "statement_timeout = 1", "role = shop"]])
-def test_an_owner_neither_stops_a_drill_nor_becomes_its_superuser(
+@pytest.mark.parametrize(
+    "settings",
+    [pytest.param([], marks=pytest.mark.deep), ["default_transaction_read_only = on", "statement_timeout = 1", "role = shop", "local_preload_libraries = no"]],
+)
+def test_a_drill_overrides_an_owners_settings_and_runs_no_check_as_superuser(
     postgres_factory: PostgresFactory, store: ObjectStore, archive_of, settings: list[str]
 ) -> None:
     """What a check reads may be a view with the owner's code. The drill has a copy of every database."""
@@ -239,6 +242,7 @@ def test_an_owner_neither_stops_a_drill_nor_becomes_its_superuser(
     unprivileged = "NOT (SELECT rolsuper FROM pg_roles WHERE rolname = session_user)"
     changes = "".join(f"ALTER DATABASE shop SET {setting};" for setting in settings)
     server.psql(f"SET ROLE shop; CREATE VIEW t AS SELECT generate_series(1, 1000) WHERE {unprivileged}; {changes}", "shop")
+    server.psql("SET ROLE shop; ALTER DATABASE shop ALLOW_CONNECTIONS false CONNECTION LIMIT 0")
     saving(archive_of, server, store, identity).stop()
     trial = archive_of(server)
     trial.declare(store, cluster={}, identity=identity)

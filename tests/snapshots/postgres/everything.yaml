@@ -1065,7 +1065,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
+              value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1295,7 +1295,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: orders-archive-4443bf5cce
+            name: orders-archive-9af83a3c0a
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi
@@ -1457,7 +1457,7 @@ spec:
         metadata:
           annotations:
             sidecar.istio.io/inject: "false"
-            sos-constructs/agent-digest: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
+            sos-constructs/agent-digest: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
           labels:
             team: sos
             example.org/cost-centre: "112"
@@ -1511,7 +1511,7 @@ spec:
                 - python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket
               env:
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
+                  value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1602,7 +1602,7 @@ spec:
                       apiVersion: v1
                       fieldPath: metadata.name
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
+                  value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1667,7 +1667,7 @@ spec:
               name: archive
             - configMap:
                 defaultMode: 292
-                name: orders-archive-4443bf5cce
+                name: orders-archive-9af83a3c0a
               name: archive-code
             - emptyDir:
                 sizeLimit: 2Gi

@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:4443bf5cce8f867199ce01087623ffd3a5c0152f6e96c2de263a5d71f59f82c7
+              value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-4443bf5cce
+            name: postgres-archive-9af83a3c0a
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

@@ -19,6 +19,9 @@ from .client import ask
 from .database import PINNED, USER
 
 _OWNERS = "SELECT pg_catalog.json_object_agg(datname, pg_catalog.pg_get_userbyid(datdba)) FROM pg_catalog.pg_database"
+_OPEN = "UPDATE pg_catalog.pg_database SET datallowconn = true, datconnlimit = -1 WHERE datname <> 'template0' AND datconnlimit <> -2"
+"""pg_amcheck skips a database that its owner has closed. -2 marks one that was being dropped."""
+_AS_OWNER = "-c statement_timeout=0 -c idle_session_timeout=0 -c client_encoding=UTF8 -c local_preload_libraries="
 _REACHED = re.compile(r"last completed transaction was at log time (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)")
 
 CONF = """\
@@ -67,6 +70,7 @@ class Drill:
         with self._timed("recover"):
             self._recover()
         with self._timed("check"):
+            self._sql(_OPEN)
             self._run("pg_amcheck", "--all", "--install-missing", "--heapallindexed", "--jobs=2")
             for database, sql in self._checks.items():
                 self._check(database, sql)
@@ -105,7 +109,7 @@ class Drill:
             raise Damaged(f"there is a check of database {database}, and the backup has no such database")
         quoted = owner.replace('"', '""')
         self._sql(f'ALTER ROLE "{quoted}" LOGIN CONNECTION LIMIT -1')  # in this copy only
-        if self._sql(sql, PGDATABASE=database, PGUSER=owner, PGOPTIONS="-c statement_timeout=0 -c client_encoding=UTF8") != "t":
+        if self._sql(sql, PGDATABASE=database, PGUSER=owner, PGOPTIONS=_AS_OWNER) != "t":
             raise Damaged(f"the check of database {database} did not answer true")
 
     def _sql(self, sql: str, **session: str) -> str:
