@@ -209,7 +209,7 @@ CONDITIONS: Mapping[str, Callable[[Context], bool]] = {
     "smaller, but above its capacity": _above_capacity,
     "state or class unknown": lambda c: not c.state.known or c.state.expands is None,
     "state unknown": lambda c: not c.state.known,
-    "the cluster chose": lambda c: not c.state.known and c.before is MISSING and get(c.new, "spec", "clusterIP") != "None",
+    "the cluster chose": lambda c: not c.state.known and c.before is MISSING and c.after not in ("None", ["None"]),
 }
 """By the name that rows give. Those of the engines' rows stand in the registry."""
 

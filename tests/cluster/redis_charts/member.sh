@@ -8,7 +8,7 @@ named() {
   for number in 0 1 2; do
     sentinel "redis-$number.redis-headless" get-master-addr-by-name | grep -m1 '^[0-9]*\.' && return
   done
-  [ "$HOSTNAME" = redis-0 ] && [ ! -e /data/appendonlydir ] && echo "$POD_IP"
+  [ "$(uname -n)" = redis-0 ] && [ ! -e /data/appendonlydir ] && echo "$POD_IP"
 }
 
 start() {
@@ -42,7 +42,7 @@ sentinel)
   until server ping; do sleep 1; done
   start sentinel "tls-port 26379
     requirepass $inner
-    sentinel myid $(echo "$HOSTNAME" | sha1sum | cut -c-40)
+    sentinel myid $(uname -n | sha1sum | cut -c-40)
     sentinel monitor redis $(cat /run/sos/primary) 6379 2
     sentinel auth-user redis agent
     sentinel auth-pass redis $inner"

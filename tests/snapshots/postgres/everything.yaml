@@ -1065,7 +1065,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
+              value: sha256:7343ea81b7921f787570155b4630596579550ef3bdf048ba20a7278c9f3f33bf
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1295,7 +1295,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: orders-archive-9af83a3c0a
+            name: orders-archive-7343ea81b7
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi
@@ -1457,7 +1457,7 @@ spec:
         metadata:
           annotations:
             sidecar.istio.io/inject: "false"
-            sos-constructs/agent-digest: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
+            sos-constructs/agent-digest: sha256:7343ea81b7921f787570155b4630596579550ef3bdf048ba20a7278c9f3f33bf
           labels:
             team: sos
             example.org/cost-centre: "112"
@@ -1511,7 +1511,7 @@ spec:
                 - python3 -I -S -B /etc/sos/archive/client.py /run/sos-archive/socket
               env:
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
+                  value: sha256:7343ea81b7921f787570155b4630596579550ef3bdf048ba20a7278c9f3f33bf
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1602,7 +1602,7 @@ spec:
                       apiVersion: v1
                       fieldPath: metadata.name
                 - name: SOS_AGENT_DIGEST
-                  value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
+                  value: sha256:7343ea81b7921f787570155b4630596579550ef3bdf048ba20a7278c9f3f33bf
                 - name: HOME
                   value: /tmp
                 - name: PYTHONDONTWRITEBYTECODE
@@ -1667,7 +1667,7 @@ spec:
               name: archive
             - configMap:
                 defaultMode: 292
-                name: orders-archive-9af83a3c0a
+                name: orders-archive-7343ea81b7
               name: archive-code
             - emptyDir:
                 sizeLimit: 2Gi

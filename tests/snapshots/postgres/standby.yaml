@@ -939,7 +939,7 @@ spec:
                   apiVersion: v1
                   fieldPath: metadata.name
             - name: SOS_AGENT_DIGEST
-              value: sha256:9af83a3c0a6d7a9c77f3e7e6ebc862e3e7e2ef3e0509ea65f71609e89cf220ae
+              value: sha256:7343ea81b7921f787570155b4630596579550ef3bdf048ba20a7278c9f3f33bf
             - name: HOME
               value: /tmp
             - name: PYTHONDONTWRITEBYTECODE
@@ -1154,7 +1154,7 @@ spec:
           name: archive
         - configMap:
             defaultMode: 292
-            name: postgres-archive-9af83a3c0a
+            name: postgres-archive-7343ea81b7
           name: archive-code
         - emptyDir:
             sizeLimit: 2Gi

@@ -10,6 +10,7 @@ from __future__ import annotations
 import sys
 import tarfile
 from functools import partial
+from typing import Any
 
 BUFFERED = sys.executable, "-I", __file__
 """Starts this file."""
@@ -19,5 +20,6 @@ BUFFER = 256 << 10
 if __name__ == "__main__":
     from barman.clients.cloud_restore import main
 
-    vars(tarfile)["open"] = partial(vars(tarfile)["open"], bufsize=BUFFER, copybufsize=BUFFER)
+    module: Any = tarfile
+    module.open = partial(module.open, bufsize=BUFFER, copybufsize=BUFFER)
     main(sys.argv[2:])

@@ -103,7 +103,7 @@ class Drill:
             return False
 
     def _check(self, database: str, sql: str) -> None:
-        """In a session of the database's owner: a view or a function runs the owner's code with the rights of whoever asks."""
+        """In a session of the database's owner: a view or a function runs the owner's code with the rights of the session."""
         owner = json.loads(self._sql(_OWNERS)).get(database)
         if owner is None:
             raise Damaged(f"there is a check of database {database}, and the backup has no such database")
