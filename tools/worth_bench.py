@@ -51,9 +51,9 @@ MECHANISMS = (
     Mechanism("the `before_stop` hook switches over", "before_stop", "def requested(*_):\n    return None\n", faults.SWITCHOVER),
     Mechanism("a new Patroni beside the running server", "entry/takeover", "def claim(*_):\n    return 'switched off'\n", faults.PATRONI_KILLED),
     Mechanism("Patroni is killed instead of the server stopped", "before_stop", "def is_needless(*_):\n    return False\n", faults.FREEZE_API),
-    Mechanism("waking Patroni at the end of the lock", "failover/expiry", "Expiry.is_near = lambda *_: False\n", faults.CRASH),
-    Mechanism("waking Patroni when PostgreSQL has died", "fence/alarm", "Alarm.look = lambda *_: None\n", faults.KILL),
-    Mechanism("the second label", "services/labels", "OUT = {}\n", faults.CUT),
+    Mechanism("waking Patroni at the end of the lock", "rules/expiry", "is_near = lambda *_: False\n", faults.CRASH),
+    Mechanism("waking Patroni when PostgreSQL has died", "rules/dead_server", "decide = lambda memory, _: (memory, [])\n", faults.KILL),
+    Mechanism("the second label", "rules/labels", "OUT = {}\n", faults.CUT),
 )
 
 HEADER = (

@@ -43,7 +43,7 @@ class CodeFound(TypedDict):
 @app.command("show")
 def show(
     manifests: Manifests,
-    module: Annotated[str | None, typer.Option("--module", "-m", help="Only this module, such as services/labels, as it is.", metavar="MODULE")] = None,
+    module: Annotated[str | None, typer.Option("--module", "-m", help="Only this module, such as rules/labels, as it is.", metavar="MODULE")] = None,
 ) -> None:
     """Print the Python files that pods of these manifests run. Comments and docstrings are not in them; each statement has its line.
 

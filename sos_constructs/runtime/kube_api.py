@@ -136,14 +136,6 @@ class Kube:
         change = {"spec": {"resources": {"requests": {"storage": size}}}}
         self._call("PATCH", f"persistentvolumeclaims/{claim}", change, "application/merge-patch+json")
 
-    def label(self, pod: dict[str, Any], labels: Mapping[str, str | None]) -> None:
-        """Change labels of a pod. ``None`` removes one.
-
-        :param pod: its metadata, as read.
-        :raises Conflict: when the pod has changed since.
-        """
-        self.annotate(f"pods/{pod['name']}", pod["resourceVersion"], {}, labels)
-
     def relabel(self, pod: dict[str, Any], label: str, value: str) -> None:
         """Set one label of a pod. Whatever else of the pod has changed is no conflict: the kubelet reports a container's end at the same moment.
 
@@ -157,12 +149,15 @@ class Kube:
         except Invalid as error:
             raise Conflict(str(error)) from None
 
-    def evict(self, pod: str) -> None:
+    def evict(self, pod: str, uid: str = "") -> None:
         """Evict the pod, so that the StatefulSet creates it again.
 
-        :raises Conflict: when the disruption budget does not allow it now.
+        :param uid: evict it only if it is still this pod, and not its successor.
+        :raises Conflict: when the disruption budget does not allow it now, or the pod is another one.
         """
-        body = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod, "namespace": self.namespace}}
+        body: dict[str, Any] = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": pod, "namespace": self.namespace}}
+        if uid:
+            body["deleteOptions"] = {"preconditions": {"uid": uid}}
         try:
             self._call("POST", f"pods/{pod}/eviction", body, "application/json")
         except Throttled as error:  # for an eviction, HTTP 429 means that the disruption budget does not allow it

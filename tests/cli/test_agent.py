@@ -54,7 +54,7 @@ def test_show_prints_what_runs():
         assert f"\n# {path}\n{text}" in output
 
 
-@pytest.mark.parametrize("name", ["services/labels", "services.labels", "services/labels.py", "agent/services/labels.py"])
+@pytest.mark.parametrize("name", ["rules/labels", "rules.labels", "rules/labels.py", "agent/rules/labels.py"])
 def test_show_prints_one_module_as_it_is(name: str):
     assert run("show", DIST, "--module", name) == (0, without_comments((AGENT / "services" / "labels.py").read_text()), "")
 
@@ -63,7 +63,7 @@ def test_a_name_that_two_modules_have_is_not_guessed():
     """Each engine has its own agent."""
     code, output, error = run("show", DIST, "-m", "labels")
     assert (code, output) == (2, "")
-    assert "--module labels: may be agent/labels.py or agent/services/labels.py; give the whole path." in error
+    assert "--module labels: may be agent/labels.py or agent/rules/labels.py; give the whole path." in error
     assert run("show", DIST, "-m", "agent/labels")[0] == 0, "a whole path is one module, even where another's path ends with it"
 
 
@@ -81,14 +81,14 @@ def test_the_package_s_own_code_is_the_same(code: AgentCode, tmp_path: Path):
 
 
 def test_other_code_is_told_by_version_digest_and_module(tmp_path: Path):
-    other = packed(unpacked(MEMBER.data) | {"agent/services/labels.py": "a = 1\n", "agent/more.py": ""})
+    other = packed(unpacked(MEMBER.data) | {"agent/rules/labels.py": "a = 1\n", "agent/more.py": ""})
     changed = config_map(MEMBER, agent_zip=other)
     changed["metadata"]["annotations"]["sos-constructs/version"] = "9.9.9"
     code, output, error = run("check", write(tmp_path / "a.yaml", config_map(POOLER)), write(tmp_path / "b.yaml", changed))
     assert (code, error) == (12, "")
     assert "9.9.9, sha256:" in output
     assert "other code than the installed package's" in output
-    assert f"  installed: {agent_code.version()}, {MEMBER.digest}\n  modules that differ: agent/more.py, agent/services/labels.py\n" in output
+    assert f"  installed: {agent_code.version()}, {MEMBER.digest}\n  modules that differ: agent/more.py, agent/rules/labels.py\n" in output
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_unusable_input_is_exit_code_2(arguments: tuple[str, ...], stdin: str, s
 
 
 def test_a_module_that_differs_between_two_is_not_shown_as_one(tmp_path: Path):
-    other = config_map(MEMBER, agent_zip=packed({"agent/services/labels.py": ""}))
+    other = config_map(MEMBER, agent_zip=packed({"agent/rules/labels.py": ""}))
     other["metadata"]["name"] = "other-agent"
     code, output, error = run("show", write(tmp_path / "a.yaml", config_map(MEMBER), other), "-m", "labels")
     assert (code, output) == (2, "")

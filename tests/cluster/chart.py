@@ -76,7 +76,7 @@ def beside(namespace: str, **options: Any) -> list[dict[str, Any]]:
 def other_code(module: str, text: str, code: AgentCode = MEMBER) -> Iterator[None]:
     """What is synthesized meanwhile has code in which one module of the agent is another.
 
-    :param module: such as ``services/labels``.
+    :param module: such as ``rules/labels``.
     """
     archives, name = {each.archive: each.data for each in (MEMBER, POOLER)}, f"agent/{module}.py"
     modules = unpacked(code.data)

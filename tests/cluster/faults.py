@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.entry.patroni_process import MARK
+from sos_constructs.engines.postgres.agent.marks import RESTARTABLE
 from sos_constructs.engines.postgres.names import RUNTIME_DIR
 
 import attrs
@@ -89,7 +89,9 @@ def _kill(installation: Installation, primary: str, tool: Any) -> Heal:
 
 def _kill_patroni(installation: Installation, primary: str, tool: Any) -> Heal:
     """One that has lived for long enough to be started again."""
-    kube.poll("it may be killed", lambda: installation.try_exec(primary, "test", "-e", f"{RUNTIME_DIR}/{MARK}", container="postgres").returncode == 0, 60)
+    kube.poll(
+        "it may be killed", lambda: installation.try_exec(primary, "test", "-e", f"{RUNTIME_DIR}/{RESTARTABLE}", container="postgres").returncode == 0, 60
+    )
     signal_patroni(installation, primary, signal.SIGKILL)
     return _nothing
 

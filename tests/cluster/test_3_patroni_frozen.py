@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from signal import SIGCONT, SIGSTOP
 
-from sos_constructs.engines.postgres.agent.entry.patroni_process import MARK
+from sos_constructs.engines.postgres.agent.marks import RESTARTABLE
 from sos_constructs.engines.postgres.names import RUNTIME_DIR
 
 import pytest
@@ -81,7 +81,7 @@ def test_during_a_switchover(installation: Installation, figure: list[str]):
 
 def wait_marked(installation: Installation, pod: str) -> None:
     """Until a Patroni that is killed would be started again."""
-    marked = lambda: installation.try_exec(pod, "test", "-e", f"{RUNTIME_DIR}/{MARK}", container="postgres").returncode == 0  # noqa: E731
+    marked = lambda: installation.try_exec(pod, "test", "-e", f"{RUNTIME_DIR}/{RESTARTABLE}", container="postgres").returncode == 0  # noqa: E731
     kube.poll("it may be killed", marked, 90)
 
 
@@ -104,7 +104,7 @@ def test_a_primary_that_lost_its_lock_is_closed(installation: Installation, node
     agent = ["-m", "agent", "run"]
     try:
         # a Patroni that may not be started again is killed later: the lock moves first
-        installation.exec(primary, "rm", f"{RUNTIME_DIR}/{MARK}")
+        installation.exec(primary, "rm", f"{RUNTIME_DIR}/{RESTARTABLE}")
         assert agent_lives or nodes_may_break.signal(uid, agent, SIGSTOP) == 1
         with stopped(installation, primary):
             assert ask(ledger, address).stdout.strip() == "off"

@@ -99,9 +99,9 @@ def test_from_the_release_before_by_a_rolling_update(upgraded: Installation, fig
 @pytest.mark.parametrize(
     ("module", "text", "is_ready"),
     [
-        ("services/labels", "raise RuntimeError('a broken release')\n", False),
+        ("rules/labels", "raise RuntimeError('a broken release')\n", False),
         ("before_stop", "raise RuntimeError('a broken release')\n", False),
-        ("services/labels", None, True),
+        ("rules/labels", None, True),
     ],
     ids=["what is imported", "a hook", "what is checked once a second"],
 )

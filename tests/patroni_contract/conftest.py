@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.dcs import Store
+from sos_constructs.engines.postgres.agent.dcs import Dcs
 from sos_constructs.runtime.kube_api import Kube
 
 import pytest
@@ -62,7 +62,7 @@ class Members:
     """An API server, Patroni's clients of it, and the agent's."""
 
     api: ApiServer
-    store: Store
+    dcs: Dcs
     join: Callable[[str], Patroni]
 
 
@@ -115,7 +115,7 @@ def members(version: str, folder: str, tmp_path: Path) -> Iterator[Members]:
         assert version == INSTALLED or patroni.do("version").startswith(f"{version}.")
         return patroni
 
-    yield Members(api, Store(Kube(api.url, NAMESPACE, tmp_path), SCOPE, ROLE), join)
+    yield Members(api, Dcs(Kube(api.url, NAMESPACE, tmp_path), SCOPE), join)
     for process in processes:
         process.kill()
         process.communicate()  # closes its pipes

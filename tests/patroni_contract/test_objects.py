@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import json
 
+from sos_constructs.engines.postgres.agent import dcs
+from sos_constructs.engines.postgres.agent.executor.api_server import write
 from sos_constructs.engines.postgres.agent.members import members as published
+from sos_constructs.engines.postgres.agent.members import remove_member
 from sos_constructs.runtime.kube_api import Conflict
 
 import pytest
@@ -28,12 +31,12 @@ def renew(patroni: Patroni) -> bool:
 def test_the_lock_is_what_the_agent_reads(members: Members):
     one = members.join("postgres-0")
     acquire(one)
-    lock = members.store.lock()
+    lock = members.dcs.lock()
     assert (lock.holder, lock.released, lock.flagged) == ("postgres-0", False, frozenset())
     assert members.api.notes(LEADER)["ttl"] == str(TTL)
     one.sees("cluster.leader and cluster.leader.name", "postgres-0")
     assert renew(one)
-    renewed = members.store.lock()
+    renewed = members.dcs.lock()
     assert (renewed.holder, renewed.renewed > lock.renewed) == ("postgres-0", True)
 
 
@@ -41,18 +44,18 @@ def test_a_released_lock_is_free_at_once_and_its_living_holder_gets_it_back(memb
     one, two = members.join("postgres-0"), members.join("postgres-1")
     acquire(one)
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
-    members.store.release(members.store.lock())
+    write(members.dcs.kube, dcs.expire_leader(members.dcs.lock()))
     two.sees("bool(cluster.leader and cluster.leader.name)", wanted=False)
     one.sees("bool(cluster.leader and cluster.leader.name)", wanted=False)
     assert renew(one)
-    assert (members.api.notes(LEADER)["ttl"], members.store.lock().released) == (str(TTL), False)
+    assert (members.api.notes(LEADER)["ttl"], members.dcs.lock().released) == (str(TTL), False)
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
 
 
 def test_a_ttl_of_nothing_is_patronis_own(members: Members):
     one, two = members.join("postgres-0"), members.join("postgres-1")
     acquire(one)
-    members.store.kube.annotate(f"configmaps/{LEADER}", members.store.lock().version, {"ttl": "0"})
+    members.dcs.kube.annotate(f"configmaps/{LEADER}", members.dcs.lock().version, {"ttl": "0"})
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
 
 
@@ -61,36 +64,36 @@ def test_only_one_gets_a_released_lock(members: Members):
     acquire(one)
     one.sees("cluster.leader and cluster.leader.name", "postgres-0")
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
-    members.store.release(members.store.lock())
+    write(members.dcs.kube, dcs.expire_leader(members.dcs.lock()))
     two.sees("bool(cluster.leader and cluster.leader.name)", wanted=False)
     acquire(two)
     assert renew(one) is False
-    assert members.store.lock().holder == "postgres-1"
+    assert members.dcs.lock().holder == "postgres-1"
 
 
 def test_the_agents_notes_on_the_lock_are_kept(members: Members):
     one, two = members.join("postgres-0"), members.join("postgres-1")
     acquire(one)
-    members.store.flag(members.store.lock(), "postgres-1")
-    members.store.touch(members.store.lock())
+    write(members.dcs.kube, dcs.flag(members.dcs.lock(), "postgres-1"))
+    write(members.dcs.kube, dcs.touch_leader(members.dcs.lock()))
     assert renew(one), "after a conflict it reads the lock and writes once more"
     kept = {key: value for key, value in members.api.notes(LEADER).items() if key.startswith("sos-constructs/")}
     assert len(kept) == 2
-    members.store.release(members.store.lock())
+    write(members.dcs.kube, dcs.expire_leader(members.dcs.lock()))
     two.sees("bool(cluster.leader and cluster.leader.name)", wanted=False)
     acquire(two)
     assert kept.items() <= members.api.notes(LEADER).items()
-    assert members.store.lock().flagged == frozenset(), "a new holder's renewal is another one"
+    assert members.dcs.lock().flagged == frozenset(), "a new holder's renewal is another one"
 
 
 def test_the_agents_change_of_an_old_version_is_refused(members: Members):
     one = members.join("postgres-0")
     acquire(one)
     one.sees("cluster.leader and cluster.leader.name", "postgres-0")
-    lock = members.store.lock()
+    lock = members.dcs.lock()
     assert renew(one)
     with pytest.raises(Conflict):
-        members.store.release(lock)
+        write(members.dcs.kube, dcs.expire_leader(lock))
 
 
 def test_a_touch_wakes_the_others_and_not_the_holder(members: Members):
@@ -100,29 +103,29 @@ def test_a_touch_wakes_the_others_and_not_the_holder(members: Members):
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
     for patroni in (one, two):
         patroni.do("dcs.event.clear()")
-    members.store.touch(members.store.lock())
+    write(members.dcs.kube, dcs.touch_leader(members.dcs.lock()))
     until(lambda: two.do("dcs.event.is_set()"))
     one.sees("any(key.startswith('sos-') for key in dcs._kinds.get(dcs.leader_path).metadata.annotations)", wanted=True)
     assert one.do("dcs.event.is_set()") is False
 
 
-@pytest.mark.parametrize("how", ["vacate", "pass_on"])
+@pytest.mark.parametrize("how", ["delete_leader", "take_leader"])
 def test_a_holder_that_was_held_still_does_not_take_back_what_was_given_away(members: Members, how: str):
     one, two = members.join("postgres-0"), members.join("postgres-1")
     acquire(one)
     one.sees("cluster.leader and cluster.leader.name", "postgres-0")
     two.sees("cluster.leader and cluster.leader.name", "postgres-0")
-    if how == "vacate":
-        members.store.vacate(members.store.lock())
+    if how == "delete_leader":
+        write(members.dcs.kube, dcs.delete_leader(members.dcs.lock()))
         two.sees("bool(cluster.leader and cluster.leader.name)", wanted=False)
         acquire(two)
     else:
-        members.store.pass_on(members.store.lock(), "postgres-1")
+        write(members.dcs.kube, dcs.take_leader(members.dcs.lock(), "postgres-1"))
         two.sees("cluster.leader and cluster.leader.name", "postgres-1")
         assert renew(two)
     assert not one.do("dcs.delete_leader(dcs.cluster.leader)")
     assert renew(one) is False
-    assert members.store.lock().holder == "postgres-1"
+    assert members.dcs.lock().holder == "postgres-1"
 
 
 def test_patroni_releases_the_lock_as_the_agent_does(members: Members):
@@ -130,7 +133,7 @@ def test_patroni_releases_the_lock_as_the_agent_does(members: Members):
     acquire(one)
     one.sees("cluster.leader and cluster.leader.name", "postgres-0")
     assert one.do("bool(dcs.delete_leader(dcs.cluster.leader))")
-    assert members.store.lock().holder == ""
+    assert members.dcs.lock().holder == ""
 
 
 def test_voters_are_what_patroni_wrote_and_a_seal_makes_it_read_them_again(members: Members):
@@ -138,14 +141,14 @@ def test_voters_are_what_patroni_wrote_and_a_seal_makes_it_read_them_again(membe
     acquire(one)
     one.writes("dcs.write_sync_state('postgres-0', ['postgres-1', 'postgres-2'], 1)")
     one.sees("sorted(cluster.sync.voters)", ["postgres-1", "postgres-2"])
-    voters = members.store.voters()
+    voters = members.dcs.voters()
     assert (voters.leader, voters.names) == ("postgres-0", frozenset({"postgres-1", "postgres-2"}))
-    members.store.seal(voters, members.store.lock().renewed)
-    write = "bool(dcs.write_sync_state('postgres-0', ['postgres-2'], 0, version={version!r}))"
-    assert one.do(write.format(version=voters.version)) is False
-    assert members.store.voters().names == {"postgres-1", "postgres-2"}
-    assert one.do(write.format(version=members.store.voters().version)) is True
-    assert members.store.voters().names == {"postgres-2"}
+    write(members.dcs.kube, dcs.seal(voters, members.dcs.lock().renewed))
+    writes = "bool(dcs.write_sync_state('postgres-0', ['postgres-2'], 0, version={version!r}))"
+    assert one.do(writes.format(version=voters.version)) is False
+    assert members.dcs.voters().names == {"postgres-1", "postgres-2"}
+    assert one.do(writes.format(version=members.dcs.voters().version)) is True
+    assert members.dcs.voters().names == {"postgres-2"}
 
 
 def test_a_request_for_a_switchover_and_its_end(members: Members):
@@ -155,7 +158,7 @@ def test_a_request_for_a_switchover_and_its_end(members: Members):
     notes = members.api.notes(FAILOVER)
     assert (notes["leader"], notes["member"], notes.get("scheduled_at")) == ("postgres-0", "postgres-1", None)
     one.sees("[cluster.failover.leader, cluster.failover.candidate]", ["postgres-0", "postgres-1"])
-    members.store.forget_switchover()
+    write(members.dcs.kube, dcs.cancel_failover(members.dcs.metadata("failover")))
     one.sees("bool(cluster.failover and (cluster.failover.leader or cluster.failover.candidate))", wanted=False)
 
 
@@ -174,7 +177,7 @@ def test_a_members_entry_and_what_may_be_missing_from_it(members: Members, left_
     entry = {key: value for key, value in RUNNING.items() if key != left_out}
     one.writes(f"dcs.touch_member(json.loads({json.dumps(entry)!r}))")
     assert json.loads(members.api.metadata("pods", "postgres-0")["annotations"]["status"]) == entry
-    assert members.store.address("postgres-0") == "10.0.0.1"
+    assert members.dcs.address("postgres-0") == "10.0.0.1"
     one.sees("[[m.name, m.conn_url, m.api_url] for m in cluster.members]", [["postgres-0", RUNNING["conn_url"], entry.get("api_url")]])
 
 
@@ -188,7 +191,7 @@ def test_the_members_are_those_of_patronis_own_answer(members: Members):
         patroni.writes(f"dcs.touch_member(json.loads({json.dumps(entry)!r}))")
     one.sees("len([m for m in cluster.members if m.data.get('state')])", 2)
     kubernetes = {"labels": {}, "role_label": ROLE, "scope_label": "cluster-name"}
-    found = published(members.store.kube, {"scope": members.store.scope, "kubernetes": kubernetes})
+    found = published(members.dcs.kube, {"scope": members.dcs.scope, "kubernetes": kubernetes})
     told = one.do("__import__('patroni.utils').utils.cluster_as_json(dcs.get_cluster())['members']")
     assert [{key: member[key] for key in ours} for member, ours in zip(told, found, strict=True)] == found
     assert [member["state"] for member in found] == ["running", "streaming"]
@@ -207,13 +210,13 @@ def test_labels_are_patronis_view_and_come_back_when_it_looks(members: Members):
 
     assert label() == "primary"
     one.sees("dcs._pods.get('postgres-0').metadata.labels.get('role')", "primary")
-    members.store.strike_off("postgres-0")
+    write(members.dcs.kube, remove_member(members.api.metadata("pods", "postgres-0"), ROLE))
     assert label() is None
     assert "api_url" not in members.api.metadata("pods", "postgres-0")["annotations"]["status"]
     one.sees("dcs._pods.get('postgres-0').metadata.labels.get('role')", None)
     one.do(touch)
     assert label() == "primary", "it holds the lock as far as it knows, and puts the label back"
-    members.store.pass_on(members.store.lock(), "postgres-1")
+    write(members.dcs.kube, dcs.take_leader(members.dcs.lock(), "postgres-1"))
     one.sees("cluster.leader and cluster.leader.name", "postgres-1")
     one.do(touch)
     assert label() is None, "it has learnt of another holder"

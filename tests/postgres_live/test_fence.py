@@ -8,9 +8,9 @@ import threading
 from pathlib import Path
 
 from sos_constructs.engines.postgres import access
-from sos_constructs.engines.postgres.agent.fence import pg_hba as fence
+from sos_constructs.engines.postgres.agent.actions import SetFence
+from sos_constructs.engines.postgres.agent.executor import pg_hba as fence
 from sos_constructs.engines.postgres.agent.hooks import closing
-from sos_constructs.engines.postgres.agent.patroni_api import Status
 from sos_constructs.engines.postgres.agent.psql import Psql
 
 import psycopg
@@ -22,7 +22,7 @@ from tests.ports import free_port
 from tests.postgres_live.servers import Postgres, PostgresFactory
 from tests.waiting import PATIENCE, until
 
-PRIMARY, ALONE = Status("primary", True, False), Status("replica", True, False)
+OPEN, CLOSED = SetFence(closed=False, running=True), SetFence(closed=True, running=True)
 
 
 @pytest.fixture
@@ -59,13 +59,13 @@ def connect(server: Postgres) -> psycopg.Connection[tuple[object, ...]]:
 
 
 def test_clients_are_turned_away_and_members_are_not(guarded: Postgres, tmp_path: Path):
-    wall = fence.Fence(guarded.data_dir.parent)
+    wall, folder = fence.Fence(), guarded.data_dir.parent
     psql = Psql(str(guarded.bin_dir), str(guarded.socket_dir), "postgres")
-    wall.round(PRIMARY, psql, lambda: True)
+    wall.set(OPEN, folder, psql)
     connected = connect(guarded)
     for _ in range(6):
-        wall.round(ALONE, psql, lambda: False)
-    assert wall.closed
+        wall.set(CLOSED, folder, psql)
+    assert fence.is_closed(folder)
     with pytest.raises(psycopg.OperationalError):
         connected.execute("SELECT 1")
     with pytest.raises(psycopg.OperationalError, match=r"pg_hba\.conf rejects connection"):
@@ -76,7 +76,7 @@ def test_clients_are_turned_away_and_members_are_not(guarded: Postgres, tmp_path
     guarded.restart()
     with pytest.raises(psycopg.OperationalError, match=r"pg_hba\.conf rejects connection"):
         connect(guarded)
-    wall.round(PRIMARY, psql, lambda: True)
+    wall.set(OPEN, folder, psql)
     connect(guarded).close()
 
 

@@ -10,9 +10,10 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from sos_constructs.engines.postgres.agent import inputs
 from sos_constructs.engines.postgres.agent import psql as agent_psql
+from sos_constructs.engines.postgres.agent.executor import pg_hba as fence
 from sos_constructs.engines.postgres.agent.failover import cut as fast_cut
-from sos_constructs.engines.postgres.agent.fence import pg_hba as fence
 from sos_constructs.engines.postgres.agent.hooks import closing, handover
 from sos_constructs.engines.postgres.agent.pooler import watch as pooler_watch
 from sos_constructs.engines.postgres.agent.psql import Psql, SqlError
@@ -161,7 +162,7 @@ def test_nothing_of_the_superuser_runs_the_owners_code(hostile: Cluster):
     list(_pooler(hostile))
     standbys.standbys(psql)
     reconcile.report_broken_settings(psql)
-    for sql in (fence.RELOAD, fence.END, fence.ON_NEWEST_TIMELINE, closing.STANDBY, closing.TURN_OUT, fast_cut.PATH, fast_cut.RECEIVERS, fast_cut.SOURCE):
+    for sql in (fence.RELOAD, fence.END, inputs.NEWEST_TIMELINE, fence.STANDBY, closing.TURN_OUT, fast_cut.PATH, fast_cut.RECEIVERS, fast_cut.SOURCE):
         psql.query(sql)
     psql.query(standby.LAST)
     psql.query(standby.END)
@@ -212,6 +213,7 @@ def test_what_is_walked_above_is_all_that_asks():
         "cut",
         "pg_hba",
         "handover",
+        "inputs",
         "leaving",
         "logins",
         "owner_sql",

@@ -116,10 +116,10 @@ def test_patroni(kind: str):
         began = time.monotonic()
         if kind == "answers no JSON":
             with pytest.raises(PatroniError, match="UnicodeDecodeError"):
-                Patroni(url, "u", "p")._call("GET", "/config", seconds=0.5)
+                Patroni(url, "u", "p").call("GET", "/config", seconds=0.5)
             return
         with pytest.raises(PatroniError):
-            Patroni(url, "u", "p")._call("GET", "/config", seconds=0.5)
+            Patroni(url, "u", "p").call("GET", "/config", seconds=0.5)
         assert time.monotonic() - began < 5
 
 

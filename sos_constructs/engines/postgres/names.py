@@ -20,7 +20,7 @@ SET_BY_PATRONI = {ROLE_LABEL: "what Patroni says of its member", SCOPE_LABEL: "t
 """Labels of pods that run; no user may give them."""
 ANNOTATIONS_OF_PATRONI = {"status": "what Patroni says of its member"}
 SERVING = {"app.kubernetes.io/component": "database"}
-"""What a member is born with. The agents change it on a former primary, and back; agent/services/labels.py says why."""
+"""What a member is born with. The agents change it on a former primary, and back; agent/rules/labels.py says why."""
 
 SUPERUSER = "postgres"
 REPLICATION_USER = "standby"

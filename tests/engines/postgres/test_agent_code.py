@@ -34,7 +34,7 @@ def test_none_carries_what_its_pods_do_not_run():
     member, failover, pooler = (unpacked(code.data).keys() for code in (MEMBER, MEMBER_WITH_FAILOVER, POOLER))
     assert failover - member == ONLY_FAST
     assert not {"agent/pooler/__main__.py", "agent/pooler/watch.py"} & failover
-    assert not ({"agent/entry/__main__.py", "agent/services/labels.py"} | ONLY_FAST) & pooler
+    assert not ({"agent/entry/__main__.py", "agent/rules/labels.py"} | ONLY_FAST) & pooler
 
 
 # --- the objects ------------------------------------------------------------------------------------------------------

@@ -738,7 +738,7 @@ spec:
       annotations:
         sidecar.istio.io/inject: "false"
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+        sos-constructs/agent-digest: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
         sos-constructs/restart-checksum: 8e9c3563eca3126bde4a0b69dd9a1d6e425dcb62928656f3203d9f2d3d49c524
       labels:
         team: sos
@@ -955,7 +955,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1194,7 +1194,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1276,7 +1276,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: orders-agent-03c12a39d3
+            name: orders-agent-f0b46b34ea
           name: agent-archive
         - configMap:
             defaultMode: 292

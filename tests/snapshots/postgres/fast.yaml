@@ -580,7 +580,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
+        sos-constructs/agent-digest: sha256:2816c703da8e4ad4aa9494609183d6efc0efef7ae22d05cadbc2239385d3e3fe
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -783,7 +783,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
+              value: sha256:2816c703da8e4ad4aa9494609183d6efc0efef7ae22d05cadbc2239385d3e3fe
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -907,7 +907,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:83ee7f71fcaf327f6123846f2abb03d6c77b098f25cea9cc2d153130d94143e9
+              value: sha256:2816c703da8e4ad4aa9494609183d6efc0efef7ae22d05cadbc2239385d3e3fe
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -983,7 +983,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-83ee7f71fc
+            name: postgres-agent-2816c703da
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import signal
 import sys
@@ -28,17 +27,13 @@ from sos_constructs.runtime.metrics import Metrics, serve
 from sos_constructs.runtime.volume import enlarge
 from sos_constructs.runtime.works import Works
 
-from .failover.expiry import INTERVAL as EXPIRY_INTERVAL
-from .failover.expiry import Expiry
-from .failover.surroundings import API_SECONDS, store_of, surroundings
-from .fence import pg_hba as fence
-from .fence.watch import FenceWatch
+from .clients import Clients
+from .executor import pg_hba
 from .hooks.pre_stop import leave
+from .inputs import watch_lock, watch_pods
+from .loop import ClusterLoop, ServerLoop
 from .member import Member, Pod
-from .members import selector
-from .patroni_api import Status, of_member
-from .psql import of_patroni
-from .services.labels import Labels
+from .patroni_api import Status
 from .steps import leaving
 from .steps.archive import Archive
 from .steps.certificates import Renewal
@@ -52,9 +47,6 @@ from .view import Known
 
 STANDSTILL = 300.0
 """Seconds without a round after which the liveness probe fails and the agent restarts. A few psql time-outs of 90 s fit into them."""
-
-WATCH_SECONDS = 20.0
-"""Length of one watch of the API server, in seconds. A connection that is broken unnoticed is noticed a few seconds after that."""
 
 HOOKS = ("before_stop", "entry.__main__", "entry.takeover")
 """Modules that start later than this one, as processes of their own."""
@@ -119,15 +111,20 @@ def run(member: Member, port: int) -> None:
         os._exit(0)  # an orderly exit aborts while a thread prints a line; files are always replaced as a whole, so none is left half-written
 
     signal.signal(signal.SIGTERM, stop)
-    fence.prepare(member.runtime_dir)  # an older version's render did not create the file
+    pg_hba.prepare(member.runtime_dir)  # an older version's render did not create the file
     actions = Actions(member.state_dir / "actions.json", ACTIONS)
     failing_over = fast_failover()
     failover = failing_over.Failover(member) if failing_over else None
     metrics = Metrics(actions.show, *([failover.show] if failover else []))
     serve(metrics, port, stale_after=STANDSTILL)
     known = Known(member.pod.name)
-    for thread in (watch_lock, watch_pods, watch_server, keep_labels):
-        threading.Thread(target=thread, args=(known, member, metrics), daemon=True).start()
+    for thread in (
+        ("lock", partial(watch_lock, known)),
+        ("pods", partial(watch_pods, known)),
+        ("fence", ServerLoop(known).look),
+        ("labels", ClusterLoop(known).look, known.wait),
+    ):
+        threading.Thread(target=repeat, args=(member, metrics, *thread), daemon=True).start()
     if failover:
         threading.Thread(target=keep, args=("failover", metrics, failover), daemon=True).start()
     runners = [Runner(name, step) for name, step in STEPS.items()]
@@ -162,63 +159,9 @@ def fast_failover() -> ModuleType | None:
     return import_module(".failover.rounds", __package__) if find_spec(".failover.rounds", __package__) else None
 
 
-def watch_lock(known: Known, member: Member, metrics: Metrics) -> None:
-    """First input: the leader lock, after every change."""
-
-    def look() -> None:
-        for lock in member.kube().watch_config_map(f"{member.declared().patroni['scope']}-leader", WATCH_SECONDS):
-            known.saw_lock(lock)
-
-    keep("lock", metrics, look, pause=0)
-
-
-def watch_pods(known: Known, member: Member, metrics: Metrics) -> None:
-    """Second input: the pods of all members, after every change."""
-
-    def look() -> None:
-        for pod in member.kube().watch_pods(selector(member.declared().patroni), WATCH_SECONDS):
-            known.saw_pod(pod)
-
-    keep("pods", metrics, look, pause=0)
-
-
-def watch_server(known: Known, member: Member, metrics: Metrics) -> None:
-    """Third input: this pod's Patroni. From it the fence closes or opens the server for clients, and wakes or kills Patroni.
-
-    This thread waits for nobody else, because a primary without its lock must be closed in time.
-    """
-    watch = FenceWatch(member.runtime_dir, known.lock)
-
-    def look() -> None:
-        config = json.loads(member.patroni_file.read_text())  # not the mounted files: a mistake in them must not keep a server closed
-        try:
-            watch.look(config, of_member(config, "127.0.0.1", own=True), of_patroni(config), member.kube())
-        finally:
-            known.saw_server(watch.status, closed=watch.closed)
-
-    keep("fence", metrics, look, pause=fence.INTERVAL)
-
-
-def keep_labels(known: Known, member: Member, metrics: Metrics) -> None:
-    """Act as soon as an input brings something: on the labels of pods, and on the lock of a leader that no longer renews it.
-
-    This costs no request until something is wrong or a lock is about to expire.
-    """
-    expiry = Expiry(member.pod.name)
-    labels: Labels | None = None
-
-    def look() -> None:
-        nonlocal labels
-        labels = labels or Labels(known, member.declared().patroni)
-        try:
-            labels.round(member.kube().within(API_SECONDS))
-        finally:
-            if expiry.is_near(lock := known.lock.seen()):
-                declared = member.declared()
-                store = store_of(member, declared)
-                expiry.round(lock, store, surroundings(member, declared, store))
-
-    keep("labels", metrics, look, pause=EXPIRY_INTERVAL, wait=known.wait)
+def repeat(member: Member, metrics: Metrics, name: str, look: Callable[[Clients], float | None], wait: Callable[[float], object] | None = None) -> None:
+    """One thread of the loop (loop.py), for as long as the process lives. ``look`` and ``wait`` are those of :func:`keep`."""
+    keep(name, metrics, lambda: look(Clients.read(member.kube(), member.patroni_file)), pause=0, wait=wait)
 
 
 def enlarge_volume(member: Member, _status: Status) -> None:

@@ -12,7 +12,6 @@
 from __future__ import annotations
 
 import json
-import signal
 import sys
 from functools import partial
 from pathlib import Path
@@ -23,15 +22,17 @@ from sos_constructs.runtime.kube_api import Kube, KubeError, in_pod
 from sos_constructs.runtime.log import log, say_as_first_process
 from sos_constructs.runtime.process import Kill, send
 
-from .dcs import Store
-from .entry.patroni_process import MARK
+from .dcs import Dcs, update_leader
 from .entry.takeover import cannot_go_on, is_held
+from .executor.api_server import write
+from .executor.processes import kill_patroni, patroni_pid
 from .hooks.closing import SECONDS, close, close_in_time
-from .hooks.handover import checkpoint, longest_hold, patroni_pid
-from .hooks.pre_stop import dynamic_config, is_paused
-from .hooks.switchover import requested, switch_over, what_is_asked
+from .hooks.handover import checkpoint
+from .hooks.switchover import requested, switch_over
+from .marks import RESTARTABLE
 from .patroni_api import PatroniError, of_member
 from .psql import SqlError
+from .timing import Timing
 
 SWITCHOVER_SECONDS = 8
 """Time limit, in seconds, of the switchover; then Patroni continues. Less than half of the smallest ``ttl`` (20 s)."""
@@ -49,10 +50,10 @@ def main(arguments: list[str], kube: Kube) -> None:
         return
     request, leaves = None, False
     try:
-        with limit(longest_hold(config) / 2):
+        with limit(Timing.read(config).longest_hold / 2):
             request = requested(kube, config)
             if request is None and state == "stopping":
-                leaves = "standby_cluster" in dynamic_config(kube, config["scope"])
+                leaves = "standby_cluster" in Dcs(kube, config["scope"]).config()
                 if not leaves and is_needless(kube, config, patroni_file):
                     end_patroni(patroni_file)
                     return
@@ -66,7 +67,7 @@ def main(arguments: list[str], kube: Kube) -> None:
             checkpoint_in_time(config)
         return
     try:
-        with limit(min(SWITCHOVER_SECONDS, longest_hold(config))):
+        with limit(min(SWITCHOVER_SECONDS, Timing.read(config).longest_hold)):
             switch_over(kube, config, patroni_file, request, partial(close, patroni_file.parent, config))
     except TooLong as error:
         log("warning", "before_stop", str(error))
@@ -75,7 +76,7 @@ def main(arguments: list[str], kube: Kube) -> None:
 def checkpoint_in_time(config: dict[str, Any]) -> None:
     """Write a checkpoint, for as long as Patroni may wait. All commits are on the disk after it."""
     try:
-        with limit(longest_hold(config) / 2):
+        with limit(Timing.read(config).longest_hold / 2):
             checkpoint(config)
     except TooLong as error:
         log("warning", "before_stop", str(error))
@@ -100,16 +101,16 @@ def is_needless(kube: Kube, config: dict[str, Any], patroni_file: Path, proc: Pa
     :raises SqlError: when PostgreSQL does not answer.
     :raises TooLong: when PostgreSQL does not answer in time.
     """
-    if not (patroni_file.parent / MARK).exists():
+    if not (patroni_file.parent / RESTARTABLE).exists():
         return False
-    store = Store(kube, config["scope"], config["kubernetes"]["role_label"])
-    lock, asked = store.lock(), what_is_asked(kube, config["scope"])
-    if not is_held(lock, config["name"]) or asked.get("leader") or asked.get("member") or is_paused(kube, config["scope"]):
+    dcs = Dcs(kube, config["scope"])
+    lock, asked = dcs.lock(), dcs.failover()
+    if not is_held(lock, config["name"]) or asked.get("leader") or asked.get("member") or dcs.is_paused():
         return False
     with limit(SECONDS):
         if cannot_go_on(config, proc):
             return False
-    store.renew(lock)
+    write(kube, update_leader(lock))
     return True
 
 
@@ -118,7 +119,7 @@ def end_patroni(patroni_file: Path, proc: Path = Path("/proc"), kill: Kill = sen
     log("warning", "before_stop", "this member still holds the lock, and its server answers: Patroni is restarted instead of stopping the server")
     patroni = patroni_pid(proc, patroni_file)
     if patroni is not None:
-        kill(patroni, signal.SIGKILL)
+        kill_patroni(patroni, kill)
 
 
 if __name__ == "__main__":

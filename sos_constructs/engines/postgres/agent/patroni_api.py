@@ -73,7 +73,7 @@ class Patroni:
         return self._status("/health", seconds)
 
     def _status(self, path: str, seconds: float = 10) -> Status:
-        answer = self._call("GET", path, seconds=seconds)
+        answer = self.call("GET", path, seconds=seconds)
         return Status(
             role=str(answer.get("role", "unknown")),
             running=answer.get("state") == "running",
@@ -86,7 +86,7 @@ class Patroni:
     def is_silent(self, seconds: float = 1) -> bool:
         """Whether there is no answer at all in this time, not even one that needs no query to the server."""
         try:
-            self._call("GET", "/liveness", seconds=seconds)
+            self.call("GET", "/liveness", seconds=seconds)
         except PatroniSilent:
             return True
         except PatroniError:
@@ -95,7 +95,7 @@ class Patroni:
 
     def replayed(self) -> int:
         """The position up to which a standby has replayed the log; 0 when Patroni reports none."""
-        location = (self._call("GET", "/patroni").get("xlog") or {}).get("replayed_location")
+        location = (self.call("GET", "/patroni").get("xlog") or {}).get("replayed_location")
         return location if isinstance(location, int) else 0
 
     def state(self) -> str:
@@ -103,44 +103,28 @@ class Patroni:
 
         :raises PatroniError: when Patroni does not answer within a second.
         """
-        return str(self._call("GET", "/health", seconds=1).get("state"))
+        return str(self.call("GET", "/health", seconds=1).get("state"))
 
     def received(self) -> tuple[int, int]:
         """Timeline and position up to which a running standby has received the log. Zeros for a member that is not a running standby.
 
         :raises PatroniError: when Patroni does not answer within a second.
         """
-        answer = self._call("GET", "/patroni", seconds=1)
+        answer = self.call("GET", "/patroni", seconds=1)
         if (answer.get("role"), answer.get("state")) != ("replica", "running"):
             return 0, 0
         timeline, location = answer.get("timeline"), (answer.get("xlog") or {}).get("received_location")
         return (timeline, location) if isinstance(timeline, int) and isinstance(location, int) else (0, 0)
 
-    def reinitialize(self) -> None:
-        """Delete this member's data and copy them again from the leader. Patroni refuses this on the leader itself."""
-        self._call("POST", "/reinitialize", {})
-
     def dynamic_config(self) -> dict[str, Any]:
         """The dynamic configuration, as Patroni's store has it."""
-        return self._call("GET", "/config")
+        return self.call("GET", "/config")
 
-    def patch_dynamic_config(self, change: dict[str, Any]) -> None:
-        """Merge the change into the dynamic configuration. Other keys stay."""
-        self._call("PATCH", "/config", change)
+    def call(self, method: str, path: str, body: dict[str, Any] | None = None, seconds: float = 10) -> dict[str, Any]:
+        """One request. Those that change something are in executor/patroni.py.
 
-    def wake(self) -> None:
-        """Make Patroni begin its next round now. It does so after every patch of its store, also after this one, which changes nothing."""
-        self._call("PATCH", "/config", {"sos_constructs_nothing": None})
-
-    def reload(self) -> None:
-        """Make Patroni read its configuration file again and reload PostgreSQL."""
-        self._call("POST", "/reload")
-
-    def restart_pending(self) -> None:
-        """Restart PostgreSQL in place, if a setting waits for it. A primary stays the primary. Returns when PostgreSQL runs again."""
-        self._call("POST", "/restart", {"restart_pending": True}, seconds=120)
-
-    def _call(self, method: str, path: str, body: dict[str, Any] | None = None, seconds: float = 10) -> dict[str, Any]:
+        :raises PatroniError: when Patroni does not answer in so many seconds, or refuses a change.
+        """
         login = base64.b64encode(f"{self.username}:{self.password}".encode()).decode()
         headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
         data = None if body is None else json.dumps(body).encode()

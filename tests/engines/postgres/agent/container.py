@@ -92,21 +92,16 @@ class Container:
         return self
 
     def metadata(self, path: str) -> dict[str, Any]:
-        if path == "configmaps/pg-leader":
-            return {"annotations": {"leader": self.leader, "renewTime": "r", "ttl": "20"}, "resourceVersion": "7"}
-        if path == "configmaps/pg-sync":
-            return {"annotations": self.voters, "resourceVersion": "6"}
-        if path == "pods/pg-1":
-            return {"annotations": {"status": '{"conn_url":"postgres://10.1.2.3:5432/postgres"}'}, "resourceVersion": "9"}
-        if path == "configmaps/pg-failover":
-            return {"annotations": self.asked, "resourceVersion": "5"}
-        assert path == "pods/pg-0"
         ending = {"deletionTimestamp": "now"} if self.ending else {}
-        return {"annotations": {"status": '{"api_url":"https://pg-0","role":"primary"}'}, "labels": {"role": "primary"}, "resourceVersion": "8", **ending}
-
-    def annotations(self, config_map: str) -> dict[str, str]:
-        """A switchover that was asked for, the lock, and Patroni's configuration."""
-        return {"pg-failover": self.asked, "pg-leader": {"leader": self.leader}, "pg-config": {"config": self.config_value}}[config_map]
+        found: dict[str, dict[str, Any]] = {
+            "configmaps/pg-leader": {"annotations": {"leader": self.leader, "renewTime": "r", "ttl": "20"}, "resourceVersion": "7"},
+            "configmaps/pg-sync": {"annotations": self.voters, "resourceVersion": "6"},
+            "configmaps/pg-failover": {"annotations": self.asked, "resourceVersion": "5"},
+            "configmaps/pg-config": {"annotations": {"config": self.config_value}},
+            "pods/pg-0": {"annotations": {"status": '{"api_url":"https://pg-0","role":"primary"}'}, "resourceVersion": "8", **ending},
+            "pods/pg-1": {"annotations": {"status": '{"conn_url":"postgres://10.1.2.3:5432/postgres"}'}, "resourceVersion": "9"},
+        }
+        return {"name": path.partition("/")[2], **found[path]}
 
     def annotate(self, path: str, version: str, annotations: dict[str, str | None], labels: dict[str, str | None] | None = None) -> None:
         self.happened.append((path, version, annotations, labels or {}))

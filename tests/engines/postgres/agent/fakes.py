@@ -123,6 +123,15 @@ class FakePsql:
         if error:
             (self.folder / "answers" / f"{name}.err").write_text(error)
 
+    def config(self, folder: Path) -> dict[str, Any]:
+        """As much of Patroni's configuration as leads to this psql."""
+        server = {
+            "bin_dir": str(self.bin_dir),
+            "parameters": {"unix_socket_directories": str(folder)},
+            "authentication": {"superuser": {"username": "postgres"}},
+        }
+        return {"scope": "pg", "kubernetes": {"role_label": "role"}, "postgresql": server}
+
     def asked(self) -> list[str]:
         path = self.folder / "asked"
         return path.read_text().split("\n--\n")[:-1] if path.exists() else []

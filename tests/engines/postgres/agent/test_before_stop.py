@@ -10,10 +10,10 @@ from typing import Any
 
 from sos_constructs.engines.postgres.agent import before_stop
 from sos_constructs.engines.postgres.agent.before_stop import end_patroni, main
-from sos_constructs.engines.postgres.agent.entry import takeover as again
-from sos_constructs.engines.postgres.agent.entry.patroni_process import MARK
-from sos_constructs.engines.postgres.agent.hooks.closing import STANDBY
+from sos_constructs.engines.postgres.agent.entry import takeover
+from sos_constructs.engines.postgres.agent.executor.pg_hba import STANDBY
 from sos_constructs.engines.postgres.agent.hooks.switchover import Request
+from sos_constructs.engines.postgres.agent.marks import RESTARTABLE
 from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError
 from sos_constructs.engines.postgres.agent.psql import Psql, SqlError
 from sos_constructs.runtime.deadline import TooLong
@@ -42,24 +42,22 @@ class World:
         self.happened: list[object] = []
         self.error: Exception | None = None
 
-    def annotations(self, config_map: str) -> dict[str, str]:
-        if isinstance(self.asked, KubeError):
-            raise self.asked
-        return self.asked if config_map == "pg-failover" else {"leader": "pg-0", "config": json.dumps(self.config)}
-
     @property
     def config(self) -> dict[str, Any]:
         return {"pause": self.paused, **({"standby_cluster": {"restore_command": "false"}} if self.leaves else {})}
 
     def annotate(self, path: str, version: str, annotations: dict[str, str | None], labels: object = None) -> None:
-        assert (path, version, list(annotations), labels) == ("configmaps/pg-leader", "7", ["renewTime"], None)
+        assert (path, version, list(annotations), labels) == ("configmaps/pg-leader", "7", ["renewTime"], {})
         if self.refuses:
             raise KubeError("PATCH configmaps/pg-leader: HTTP 403")
         self.happened.append("renewed")
 
     def metadata(self, path: str) -> dict[str, Any]:
-        assert path == "configmaps/pg-leader"
-        return {"annotations": self.lock, "resourceVersion": "7"}
+        if isinstance(self.asked, KubeError):
+            raise self.asked
+        name = path.partition("/")[2]
+        notes = {"pg-failover": self.asked, "pg-leader": self.lock, "pg-config": {"config": json.dumps(self.config)}}
+        return {"name": name, "annotations": notes[name], "resourceVersion": "7"}
 
     def query(self, sql: str) -> list[list[str]]:
         assert sql == STANDBY
@@ -102,7 +100,7 @@ def world(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> World:
         monkeypatch.setattr(before_stop, name, made.close)
     monkeypatch.setattr(before_stop, "switch_over", made.switch_over)
     monkeypatch.setattr(before_stop, "checkpoint", lambda _config: made.happened.append("checkpoint"))
-    monkeypatch.setattr(again, "is_recognized", lambda _proc, data: data == made.data and made.recognized)
+    monkeypatch.setattr(takeover, "is_recognized", lambda _proc, data: data == made.data and made.recognized)
     monkeypatch.setattr(before_stop, "end_patroni", lambda file: made.happened.append(f"ended {file.name}"))
     monkeypatch.setattr(Psql, "query", lambda _self, sql: made.query(sql))
     return made
@@ -156,7 +154,7 @@ def test_what_was_written_by_hand_does_not_keep_it_open(world: World, capsys: py
 @pytest.fixture
 def lived(world: World) -> World:
     """A Patroni that is started again when it is killed."""
-    (world.file.parent / MARK).touch()
+    (world.file.parent / RESTARTABLE).touch()
     return world
 
 

@@ -33,9 +33,9 @@ class Api:
         return [{"name": name, "annotations": {} if state == NEVER else {"status": json.dumps({"state": state})}} for name, state in self._states.items()]
 
     def metadata(self, _path: str) -> dict[str, Any]:
-        return {"annotations": {name: value for name, value in self.notes.items() if value is not None}, "resourceVersion": "7"}
+        return {"name": "pg-config", "annotations": {name: value for name, value in self.notes.items() if value is not None}, "resourceVersion": "7"}
 
-    def annotate(self, path: str, version: str, notes: dict[str, str | None]) -> None:
+    def annotate(self, path: str, version: str, notes: dict[str, str | None], _labels: object) -> None:
         assert (path, version) == ("configmaps/pg-config", "7")
         self.notes.update(notes)
 

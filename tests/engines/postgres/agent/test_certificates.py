@@ -186,7 +186,8 @@ class Server:
         self._places, self.reloads, self.obeys = places, 0, True
         self.shown = used_der(places)
 
-    def reload(self) -> None:
+    def call(self, *request: str) -> None:
+        assert request == ("POST", "/reload")
         self.reloads += 1
         if self.obeys:
             self.shown = used_der(self._places)

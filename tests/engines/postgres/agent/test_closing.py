@@ -8,9 +8,10 @@ import time
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.fence import pg_hba as fence
+from sos_constructs.engines.postgres.agent.executor import pg_hba as fence
+from sos_constructs.engines.postgres.agent.executor.pg_hba import STANDBY
 from sos_constructs.engines.postgres.agent.hooks import closing
-from sos_constructs.engines.postgres.agent.hooks.closing import STANDBY, TURN_OUT, close, close_in_time
+from sos_constructs.engines.postgres.agent.hooks.closing import TURN_OUT, close, close_in_time
 from sos_constructs.runtime.deadline import TooLong, limit
 
 import pytest

@@ -3,18 +3,24 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
-from sos_constructs.engines.postgres.agent.failover.expiry import AGAIN, EARLY, INTERVAL, LATE, TOUCHES, Expiry
-from sos_constructs.engines.postgres.agent.lock_view import LockRecord
+from sos_constructs.engines.postgres.agent import inputs
+from sos_constructs.engines.postgres.agent.clients import Clients
+from sos_constructs.engines.postgres.agent.dcs import Lock
+from sos_constructs.engines.postgres.agent.loop import ClusterLoop
 from sos_constructs.engines.postgres.agent.members import OUT
-from sos_constructs.runtime.kube_api import KubeError
+from sos_constructs.engines.postgres.agent.rules.expiry import AGAIN, EARLY, LATE, TOUCHES, is_near
+from sos_constructs.engines.postgres.agent.view import Known
 
 import pytest
 
-from tests.engines.postgres.fast.world import World
+from tests.engines.postgres.fast.world import HOSTS, World
 
-TTL = 20
+TTL, INTERVAL = 20, ClusterLoop.INTERVAL
+CONFIG = {"scope": "pg", "kubernetes": {"labels": {}, "role_label": "role", "scope_label": "cluster"}}
 
 
 class Scene:
@@ -22,20 +28,22 @@ class Scene:
 
     def __init__(self, folder: Path) -> None:
         self.world = World(folder)
-        self.watching = {pod: Expiry(pod, self.world.clock) for pod in ("pg-1", "pg-2")}
-        self.lock = LockRecord("pg-1", self.world.clock)
+        self.known = [Known(pod, self.world.clock) for pod in ("pg-1", "pg-2")]
+        self.loops = [ClusterLoop(known) for known in self.known]
         self.tell()
 
     def tell(self) -> None:
-        self.lock.saw({"annotations": self.world.lock})
+        for known in self.known:
+            known.saw_lock(self.world.api.metadata("configmaps/pg-leader"))
+            known.saw_pods(self.world.api.pods({}))
 
     def run(self, seconds: float, *, deaf: bool = False) -> None:
-        """Rounds of both, a change of the lock being told by the watch, unless that is deaf."""
+        """Rounds of both, a change being told by the watches, unless those are deaf."""
         until = self.world.now + seconds
+        api: Any = self.world.api
         while self.world.now < until:
-            for pod, expiry in self.watching.items():
-                if expiry.is_near(self.lock.seen()):
-                    expiry.round(self.lock.seen(), self.world.agents[pod].store, self.world.around(pod))
+            for loop in self.loops:
+                loop.look(Clients(api, CONFIG, self.world.folder))
             if not deaf:
                 self.tell()
             self.world.now += INTERVAL
@@ -55,8 +63,10 @@ class Scene:
 
 
 @pytest.fixture
-def scene(tmp_path: Path) -> Scene:
-    return Scene(tmp_path)
+def scene(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Scene:
+    made = Scene(tmp_path)
+    monkeypatch.setattr(inputs, "is_silent", lambda _config, host: made.world.silent and host == HOSTS["pg-0"])
+    return made
 
 
 def test_a_lock_that_has_ended_is_touched_by_one_of_them(scene: Scene):
@@ -71,7 +81,7 @@ def test_a_lock_that_has_ended_is_touched_by_one_of_them(scene: Scene):
 def test_a_lock_that_nobody_takes_is_touched_a_few_times(scene: Scene):
     scene.run(TTL + 60)
     assert scene.touches == TOUCHES
-    assert not any(expiry.is_near(scene.lock.seen()) for expiry in scene.watching.values())
+    assert not any(is_near(known.own, known.lock.seen()) for known in scene.known)
 
 
 def test_a_lock_that_was_taken_is_left_alone(scene: Scene):
@@ -91,11 +101,7 @@ def test_a_renewal_that_the_watch_missed_stops_it(scene: Scene):
 def test_an_api_server_that_was_away_gives_the_leader_time_to_renew(scene: Scene):
     scene.run(TTL - EARLY)
     scene.world.api.away = True
-    for _ in range(18):
-        scene.world.now += INTERVAL
-        for pod, expiry in scene.watching.items():
-            with pytest.raises(KubeError):
-                expiry.round(scene.lock.seen(), scene.world.agents[pod].store, scene.world.around(pod))
+    scene.run(4.5, deaf=True)
     scene.world.api.away = False
     scene.run(2)
     assert scene.touches == 0
@@ -120,10 +126,5 @@ def test_a_leader_that_answers_is_not(scene: Scene):
 
 
 @pytest.mark.parametrize("notes", [{}, {"leader": "pg-1", "renewTime": "r", "ttl": "20"}, {"leader": "pg-0", "renewTime": "r", "ttl": "-1"}])
-def test_nothing_is_near_without_a_lock_of_somebody_else_that_ends(tmp_path: Path, notes: dict[str, str]):
-    world = World(tmp_path)
-    expiry, lock = Expiry("pg-1", world.clock), LockRecord("pg-1", world.clock)
-    lock.saw({"annotations": notes})
-    for _ in range(100):
-        assert not expiry.is_near(lock.seen())
-        world.now += INTERVAL
+def test_nothing_is_near_without_a_lock_of_somebody_else_that_ends(notes: dict[str, str]):
+    assert not any(is_near("pg-1", replace(Lock.read({"annotations": notes}), age=look * INTERVAL)) for look in range(100))

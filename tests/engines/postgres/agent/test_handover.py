@@ -10,10 +10,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.hooks import closing, handover
-from sos_constructs.engines.postgres.agent.hooks import pre_stop as farewell
-from sos_constructs.engines.postgres.agent.hooks.handover import hand_over, patroni_pid, server_pid
+from sos_constructs.engines.postgres.agent import timing as limits
+from sos_constructs.engines.postgres.agent.executor.processes import LOOK_SECONDS, STOP_SECONDS, patroni_pid, server_pid
+from sos_constructs.engines.postgres.agent.hooks import closing, handover, pre_stop
+from sos_constructs.engines.postgres.agent.hooks.handover import hand_over
 from sos_constructs.engines.postgres.agent.psql import Psql, SqlError
+from sos_constructs.engines.postgres.agent.timing import Timing
 from sos_constructs.runtime.kube_api import Conflict
 from sos_constructs.runtime.process import send
 
@@ -50,7 +52,7 @@ def test_the_lock_is_given_away_when_the_server_has_ended(container: Container, 
     container.hand_over()
     assert asked == ["SET statement_timeout = '20s'; CHECKPOINT"]
     assert container.happened == [*STOPPED, VACATED, GOES_ON]
-    assert container.now == pytest.approx(AHEAD + 3 * handover.LOOK_SECONDS + 2 * handover.ASK_SECONDS + handover.SERVICE_SECONDS)
+    assert container.now == pytest.approx(AHEAD + 3 * LOOK_SECONDS + 2 * handover.ASK_SECONDS + handover.SERVICE_SECONDS)
 
 
 def test_who_leaves_the_service_does_so_when_it_may_change_again(container: Container):
@@ -63,19 +65,19 @@ def test_who_leaves_the_service_does_so_when_it_may_change_again(container: Cont
 def test_the_waits_are_those_of_kube_proxy():
     """It changes a Service once a second."""
     assert 0 < AHEAD < 1
-    assert 0 < farewell.SERVICE_AGAIN_SECONDS <= 1
+    assert 0 < pre_stop.SERVICE_AGAIN_SECONDS <= 1
 
 
 def test_patroni_is_not_held_still_for_longer_than_the_lock_lives(container: Container):
     """While its server takes writes: two changes with a question each, before it is told to stop."""
     container.hand_over()
     assert container.patience == [handover.HELD_ANSWER_SECONDS]
-    longest = 2 * 2 * handover.HELD_ANSWER_SECONDS + (handover.TRIES - 1) * ANSWER + AHEAD + closing.SECONDS + handover.STOP_SECONDS
+    longest = 2 * 2 * handover.HELD_ANSWER_SECONDS + (handover.TRIES - 1) * ANSWER + AHEAD + closing.SECONDS + STOP_SECONDS
     assert longest < 20 - 3, "the least ttl, without a loop_wait"
 
 
 def test_whatever_hangs_patroni_goes_on_in_time(container: Container, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]):
-    monkeypatch.setattr(handover, "LONGEST_HOLD", 0.2)
+    monkeypatch.setattr(limits, "LONGEST_HOLD", 0.2)
     monkeypatch.setattr(container, "close", lambda: threading.Event().wait(60), raising=False)
     container.hand_over()
     assert container.happened[-1] == GOES_ON
@@ -87,7 +89,7 @@ def test_whatever_hangs_patroni_goes_on_in_time(container: Container, monkeypatc
 def test_the_hold_fits_into_what_is_left_of_the_lock(timing: tuple[int, int, int], seconds: float):
     """It was renewed in Patroni's last round, which began ``loop_wait`` ago and may have lasted for ``retry_timeout``."""
     loop_wait, retry_timeout, ttl = timing
-    assert handover.longest_hold({"bootstrap": {"dcs": {"loop_wait": loop_wait, "retry_timeout": retry_timeout, "ttl": ttl}}}) == seconds
+    assert Timing.read({"bootstrap": {"dcs": {"loop_wait": loop_wait, "retry_timeout": retry_timeout, "ttl": ttl}}}).longest_hold == seconds
     assert seconds < ttl - loop_wait - retry_timeout
 
 
@@ -117,7 +119,7 @@ def test_where_nobody_could_succeed_nobody_is_waited_for(others: str, container:
     container.others = others
     container.hand_over()
     assert container.happened == [*STOPPED, VACATED, GOES_ON]
-    assert container.now == pytest.approx(AHEAD + 3 * handover.LOOK_SECONDS)
+    assert container.now == pytest.approx(AHEAD + 3 * LOOK_SECONDS)
 
 
 def test_a_successor_that_does_not_come_is_not_waited_for_long(container: Container):
@@ -131,7 +133,7 @@ def test_a_server_that_does_not_end_is_left_to_patroni(container: Container):
     container.ends_after = 100_000
     container.hand_over()
     assert container.happened == [*STOPPED, GOES_ON]
-    assert container.now == pytest.approx(AHEAD + handover.STOP_SECONDS, abs=0.05)
+    assert container.now == pytest.approx(AHEAD + STOP_SECONDS, abs=0.05)
 
 
 @pytest.mark.parametrize("state", ["in production", "shutting down", "shut down in recovery"])

@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.lock_view import LockView
+from sos_constructs.engines.postgres.agent.actions import Patch
+from sos_constructs.engines.postgres.agent.clients import Clients
+from sos_constructs.engines.postgres.agent.dcs import Lock
+from sos_constructs.engines.postgres.agent.loop import ClusterLoop
 from sos_constructs.engines.postgres.agent.members import OUT, SERVING
 from sos_constructs.engines.postgres.agent.patroni_api import Status
-from sos_constructs.engines.postgres.agent.services.labels import ACQUIRED, Labels, changes
-from sos_constructs.engines.postgres.agent.view import FRESH, Known, PodView, View
+from sos_constructs.engines.postgres.agent.rules.labels import ACQUIRED, changes
+from sos_constructs.engines.postgres.agent.view import FRESH, Known, PodView, Server, View
 from sos_constructs.runtime.kube_api import Conflict, NotFound
 
 import pytest
@@ -25,12 +29,16 @@ def pod(name: str, role: str = "replica", *, out_for: float = 0.0, ends: bool = 
     return PodView({"name": name, "labels": labels, "resourceVersion": "1", **({"deletionTimestamp": "now"} if ends else {})}, out_for)
 
 
-def lock(holder: str, age: float = 1.0, *, is_acquisition: bool = False) -> LockView:
-    return LockView(holder, "r", 20.0, age=age, is_acquisition=is_acquisition)
+def lock(holder: str, age: float = 1.0, *, is_acquisition: bool = False) -> Lock:
+    return Lock(holder, "r", 20.0, age=age, is_acquisition=is_acquisition)
 
 
-def seen(own: str, held: LockView, *pods: PodView, **server: bool) -> View:
-    return View(own, held, pods, **server)
+def seen(own: str, held: Lock, *pods: PodView, leads: bool = False, lets_in: bool = False) -> View:
+    return View(own, held, pods, Server(Status("primary" if leads else "replica", running=True, streaming=lets_in)))
+
+
+def name_of(change: Patch) -> str:
+    return change.path.removeprefix("pods/")
 
 
 CASES: dict[str, tuple[View, dict[str, Mapping[str, str | None]]]] = {
@@ -61,12 +69,12 @@ CASES: dict[str, tuple[View, dict[str, Mapping[str, str | None]]]] = {
 @pytest.mark.parametrize("case", CASES)
 def test_which_labels_change(case: str):
     view, wanted = CASES[case]
-    assert {change.pod["name"]: change.labels for change in changes(view, "role")} == wanted
+    assert {name_of(change): change.labels for change in changes(view)} == wanted
 
 
 def test_a_dead_primary_leaves_before_its_successor_comes():
     view = seen("a", lock("a", is_acquisition=True), pod("a", out_for=9), pod("b", "primary"))
-    assert [change.pod["name"] for change in changes(view, "role")] == ["b", "a"]
+    assert [name_of(change) for change in changes(view)] == ["b", "a"]
 
 
 NAMES = ("a", "b", "c")
@@ -77,15 +85,16 @@ LOCKS = st.builds(lock, st.sampled_from([*NAMES, ""]), st.sampled_from([0.5, 5])
 
 
 @given(PODS, LOCKS, st.booleans(), st.booleans())
-def test_whatever_is_seen(pods: tuple[PodView, ...], held: LockView, leads: bool, lets_in: bool):
-    view = View("a", held, pods, leads, lets_in)
-    for change in changes(view, "role"):
-        name = change.pod["name"]
+def test_whatever_is_seen(pods: tuple[PodView, ...], held: Lock, leads: bool, lets_in: bool):
+    view = seen("a", held, *pods, leads=leads, lets_in=lets_in)
+    for change in changes(view):
+        name = name_of(change)
+        metadata = pods[NAMES.index(name)].metadata
         if change.labels == TAKEN:
             assert name != held.holder == view.own, "the role is taken by the holder, and never from it"
         else:
-            assert "deletionTimestamp" not in change.pod, "nobody who ends returns"
-            assert name == held.holder or (name == view.own and change.pod["labels"].get("role") != "primary"), "no former primary returns as one"
+            assert "deletionTimestamp" not in metadata, "nobody who ends returns"
+            assert name == held.holder or (name == view.own and metadata["labels"].get("role") != "primary"), "no former primary returns as one"
 
 
 # --- against an API server
@@ -108,13 +117,16 @@ class Api:
         self.asked.append("pods")
         return list(self.there.values())
 
-    def label(self, of: dict[str, Any], labels: Mapping[str, str | None]) -> None:
-        now = self.there.get(of["name"])
+    def within(self, _seconds: float) -> Api:
+        return self
+
+    def annotate(self, path: str, version: str, _annotations: object, labels: Mapping[str, str | None]) -> None:
+        now = self.there.get(name := path.removeprefix("pods/"))
         if now is None:
             raise NotFound
-        if now["resourceVersion"] != of["resourceVersion"]:
+        if now["resourceVersion"] != version:
             raise Conflict
-        self.change(of["name"], **labels)
+        self.change(name, **labels)
 
     def change(self, name: str, **labels: str | None) -> None:
         now = self.there[name]
@@ -133,52 +145,52 @@ class Clock:
         return self.now
 
 
-def agent_of(own: str, api: Api, holder: str = "") -> tuple[Labels, Known, Any]:
+def agent_of(own: str, api: Api, holder: str = "") -> tuple[ClusterLoop, Known, Clients]:
     """What it knows when its watches have brought everything."""
     known = Known(own, Clock())
     known.saw_lock({"annotations": {"leader": holder or api.holder, "renewTime": "r", "ttl": "20"}})
     known.saw_pods(api.there.values())
     kube: Any = api
-    return Labels(known, PATRONI), known, kube
+    return ClusterLoop(known), known, Clients(kube, PATRONI, Path())
 
 
 def test_while_all_is_well_nobody_is_asked():
     api = Api("a", pod("a", "primary"), pod("b"))
-    labels, _, kube = agent_of("a", api)
-    labels.round(kube)
+    labels, _, clients = agent_of("a", api)
+    labels.look(clients)
     assert api.asked == []
 
 
 def test_a_lock_that_was_lost_meanwhile_changes_nothing():
     api = Api("b", pod("a", "primary"), pod("b", "primary"))
-    labels, known, kube = agent_of("a", api, holder="a")
-    labels.round(kube)
+    labels, known, clients = agent_of("a", api, holder="a")
+    labels.look(clients)
     assert (api.role("a"), api.role("b")) == ("primary", "primary")
-    assert known.view().lock.holder == "b", "and is known from now on"
+    assert known.view(PATRONI).lock.holder == "b", "and is known from now on"
 
 
 def test_a_pod_that_has_changed_keeps_its_label_until_it_was_read_again():
     """Its member may have become the primary: the lock is read after the pods."""
     api = Api("a", pod("a", "primary"), pod("b", "primary"), pod("c", "primary"))
-    labels, _, kube = agent_of("a", api)
+    labels, _, clients = agent_of("a", api)
     api.change("b", other="new")
-    labels.round(kube)
+    labels.look(clients)
     assert (api.role("b"), api.role("c")) == ("primary", None)
-    labels.round(kube)
+    labels.look(clients)
     assert api.role("b") is None
     api.asked.clear()
-    labels.round(kube)
+    labels.look(clients)
     assert api.asked == [], "done"
 
 
 def test_a_pod_that_is_gone_keeps_no_other_in_the_service():
     api = Api("a", pod("a", "primary"), pod("b", "primary"), pod("c", "primary"))
-    labels, _, kube = agent_of("a", api)
+    labels, _, clients = agent_of("a", api)
     del api.there["b"]
-    labels.round(kube)
+    labels.look(clients)
     assert api.role("c") is None
     api.asked.clear()
-    labels.round(kube)
+    labels.look(clients)
     assert api.asked == []
 
 
@@ -187,32 +199,32 @@ def test_the_ages_in_a_view():
     known.saw_pod(pod("b", out_for=1).metadata)
     clock.now += 3
     known.saw_pods([pod("b", out_for=1).metadata, pod("c").metadata])
-    assert [each.out_for for each in known.view().pods] == [3, 0]
+    assert [each.out_for for each in known.view(PATRONI).pods] == [3, 0]
     known.saw_pod(pod("b").metadata)
     clock.now += 1
     known.saw_pod(pod("b", out_for=1).metadata)
-    assert known.view().pods[0].out_for == 0, "out once more"
+    assert known.view(PATRONI).pods[0].out_for == 0, "out once more"
 
 
 def test_an_old_answer_of_patroni_counts_no_more():
     known = Known("a", clock := Clock())
-    known.saw_server(Status("primary", running=True, streaming=False), closed=False)
-    assert known.view().leads
+    known.saw_server(Server(Status("primary", running=True, streaming=False), closed=False))
+    assert known.view(PATRONI).server.leads
     clock.now += FRESH
-    assert not known.view().leads
-    known.saw_server(Status("replica", running=True, streaming=True), closed=False)
-    assert known.view().lets_in
-    known.saw_server(Status("replica", running=True, streaming=True), closed=True)
-    assert not known.view().lets_in
-    known.saw_server(None, closed=False)
-    assert (known.view().leads, known.view().lets_in) == (False, False)
+    assert not known.view(PATRONI).server.leads
+    known.saw_server(Server(Status("replica", running=True, streaming=True), closed=False))
+    assert known.view(PATRONI).server.lets_in
+    known.saw_server(Server(Status("replica", running=True, streaming=True), closed=True))
+    assert not known.view(PATRONI).server.lets_in
+    known.saw_server(Server(None, closed=False))
+    assert (known.view(PATRONI).server.leads, known.view(PATRONI).server.lets_in) == (False, False)
 
 
 def test_news_end_the_wait():
     known = Known("a")
     known.saw_lock({"annotations": {"leader": "b"}})
     known.wait(60)
-    known.saw_server(None, closed=False)
+    known.saw_server(Server(None, closed=False))
     known.wait(0.001)  # nothing new: the time passes
     known.saw_pod(pod("b").metadata)
     known.wait(60)

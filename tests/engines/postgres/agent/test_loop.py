@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 from sos_constructs.engines.postgres.agent import __main__ as main
+from sos_constructs.engines.postgres.agent import inputs
+from sos_constructs.engines.postgres.agent.loop import ClusterLoop
 from sos_constructs.engines.postgres.agent.member import Member
 from sos_constructs.engines.postgres.agent.members import COMPONENT, OUT, SERVING, selector
 from sos_constructs.engines.postgres.agent.patroni_api import Status
-from sos_constructs.engines.postgres.agent.view import Known
+from sos_constructs.engines.postgres.agent.steps.configuration import render
+from sos_constructs.engines.postgres.agent.view import Known, Server
 from sos_constructs.runtime.kube_api import Kube
 from sos_constructs.runtime.metrics import Metrics
 
@@ -46,15 +51,17 @@ class Scene:
             return kube
 
         monkeypatch.setattr(Member, "kube", connect)
-        monkeypatch.setattr(main, "WATCH_SECONDS", 1.0)
-        self.known = Known("postgres-0")
+        monkeypatch.setattr(inputs, "WATCH_SECONDS", 1.0)
+        self.known = known = Known("postgres-0")
+        render(member)
+        self.view = partial(known.view, member.declared().patroni)
 
-        def run(work: Callable[[Known, Member, Metrics], None]) -> None:
+        def run(*thread: Any) -> None:
             with suppress(Over):
-                work(self.known, member, Metrics())
+                main.repeat(member, Metrics(), *thread)
 
-        works = (main.watch_lock, main.watch_pods, main.keep_labels)
-        self.threads = [threading.Thread(target=run, args=(work,), daemon=True) for work in works]
+        works = ("lock", partial(inputs.watch_lock, known)), ("pods", partial(inputs.watch_pods, known)), ("labels", ClusterLoop(known).look, known.wait)
+        self.threads = [threading.Thread(target=run, args=work, daemon=True) for work in works]
         for thread in self.threads:
             thread.start()
 
@@ -84,7 +91,7 @@ def scene(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Scene]:
 
 
 def test_who_gets_the_lock_takes_the_role_from_the_others(scene: Scene):
-    until(lambda: len(scene.known.view().pods) == 3 and scene.known.view().lock.holder == "postgres-1")
+    until(lambda: len(scene.view().pods) == 3 and scene.view().lock.holder == "postgres-1")
     scene.held_by("postgres-0")
     until(lambda: scene.labels("postgres-1") == (None, OUT[COMPONENT]))
     scene.label("postgres-1", "primary", **OUT)  # a cut ends, and its Patroni has an outdated view
@@ -94,7 +101,7 @@ def test_who_gets_the_lock_takes_the_role_from_the_others(scene: Scene):
 
 def test_a_former_primary_returns_when_its_server_streams(scene: Scene):
     scene.label("postgres-0", "replica", **OUT)
-    until(lambda: any(pod.out_for for pod in scene.known.view().pods))
+    until(lambda: any(pod.out_for for pod in scene.view().pods))
     assert scene.labels("postgres-0") == ("replica", OUT[COMPONENT])
-    scene.known.saw_server(Status("replica", running=True, streaming=True), closed=False)
+    scene.known.saw_server(Server(Status("replica", running=True, streaming=True)))
     until(lambda: scene.labels("postgres-0") == ("replica", SERVING[COMPONENT]))

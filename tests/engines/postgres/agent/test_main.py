@@ -12,11 +12,13 @@ import sys
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 from sos_constructs.engines.postgres.agent import __main__ as main
+from sos_constructs.engines.postgres.agent import inputs
 from sos_constructs.engines.postgres.agent.member import Member
 from sos_constructs.engines.postgres.agent.scram import verifier
 from sos_constructs.engines.postgres.agent.steps.configuration import render
@@ -116,7 +118,7 @@ def test_a_watch_that_ends_at_once_asks_once_a_second(watch: str, error: KubeErr
     monkeypatch.setattr(Member, "kube", lambda _member: api)
     monkeypatch.setattr(loop, "time", SimpleNamespace(monotonic=lambda: now[0], sleep=sleep))
     with pytest.raises(Over):
-        getattr(main, watch)(Known("postgres-0"), variables, Metrics())
+        main.repeat(variables, Metrics(), watch, partial(getattr(inputs, watch), Known("postgres-0")))
     assert 55 <= api.asked <= 62
 
 

@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.entry.patroni_process import ENDING, HELD, HUNG, MARK
-from sos_constructs.engines.postgres.agent.fence.hung import AGAIN, Hung, Silence, is_hung
-from sos_constructs.engines.postgres.agent.fence.own_lock import MARGIN, is_fresh, lost
-from sos_constructs.engines.postgres.agent.lock_view import GAP, LEAST_TTL, LockRecord, LockView, Timing
+from sos_constructs.engines.postgres.agent.dcs import LEAST_TTL, Lock
+from sos_constructs.engines.postgres.agent.inputs import Duration
+from sos_constructs.engines.postgres.agent.lock_record import GAP, LockRecord
+from sos_constructs.engines.postgres.agent.patroni_api import Status
+from sos_constructs.engines.postgres.agent.rules import hung_patroni
+from sos_constructs.engines.postgres.agent.rules.fence import MARGIN, is_fresh, lost, own_lock
+from sos_constructs.engines.postgres.agent.rules.hung_patroni import AGAIN, NEVER, is_hung
+from sos_constructs.engines.postgres.agent.timing import Timing
+from sos_constructs.engines.postgres.agent.view import LOCK, PAUSED, Unanswered, View
+from sos_constructs.engines.postgres.agent.view import Server as OwnServer
 from sos_constructs.runtime import works
 from sos_constructs.runtime.kube_api import KubeError, NotFound
 
@@ -20,7 +25,7 @@ import pytest
 from tests.engines.postgres.mounted import AGENT
 
 OWN, OTHER, TTL, TIMING = "postgres-0", "postgres-1", 20.0, Timing()
-HELD_BY_US = LockView(OWN, "10:00", TTL, age=2.0, watched=0.0, answered=False)
+HELD_BY_US = Lock(OWN, "10:00", TTL, age=2.0, watched=0.0, answered=False)
 
 
 class Clock:
@@ -39,7 +44,7 @@ class Server:
         self.reads = 0
         self.error: KubeError | None = None
         self.clock = Clock()
-        self.lock = LockRecord(OWN, self.clock)
+        self.lock = LockRecord(self.clock)
 
     def read(self) -> dict[str, Any]:
         self.reads += 1
@@ -47,10 +52,14 @@ class Server:
             raise self.error
         return {"annotations": self.notes}
 
-    def view(self, *, doubtful: bool = False) -> LockView:
-        return self.lock.view(self.read, TIMING, doubtful=doubtful)
+    def view(self, *, doubtful: bool = False) -> Lock:
+        """What the rules about a primary go by."""
+        try:
+            return own_lock(View(OWN, self.lock.seen(), server=OwnServer(Status("primary", True, False))), doubtful=doubtful)
+        except Unanswered:
+            return self.lock.read(self.read)
 
-    def look_for(self, seconds: float) -> LockView:
+    def look_for(self, seconds: float) -> Lock:
         """A look twice a second."""
         views = []
         for _ in range(int(seconds * 2)):
@@ -95,7 +104,7 @@ def test_before_the_first_one_it_counts_from_the_start(server: Server, error: Ku
     view = server.view()
     assert (view.age, view.ttl) == ((0, TTL) if error is None else (5, LEAST_TTL))
     assert view.answered is not isinstance(error, KubeError) or isinstance(error, NotFound)
-    assert not LockView().is_others(OWN), "nobody has ever been seen to hold it"
+    assert not Lock().is_others(OWN), "nobody has ever been seen to hold it"
 
 
 def test_it_is_watched_as_long_as_the_api_server_answers_without_a_gap(server: Server):
@@ -129,8 +138,8 @@ CASES = {
     "silent, another's, as it was last seen": (replace(HELD_BY_US, holder=OTHER), True, True),
     "silent, nobody's": (replace(HELD_BY_US, holder="", answered=True), True, True),
     "silent, released by the standbys": (replace(HELD_BY_US, ttl=0.0), True, True),
-    "silent, the lock was never seen, agent just started": (LockView(age=OLD - 1), True, False),
-    "silent, the lock was never seen for a ttl": (LockView(age=OLD), True, True),
+    "silent, the lock was never seen, agent just started": (Lock(age=OLD - 1), True, False),
+    "silent, the lock was never seen for a ttl": (Lock(age=OLD), True, True),
     "answers, another's, says the API server": (replace(HELD_BY_US, holder=OTHER, answered=True), False, True),
     "answers, another's, as it was last seen: just promoted": (replace(HELD_BY_US, holder=OTHER), False, False),
     "answers, nobody's: Patroni decides": (replace(HELD_BY_US, holder="", answered=True), False, False),
@@ -158,7 +167,7 @@ def test_a_primary_without_its_lock(case: str):
         (replace(HELD_BY_US, answered=True, ttl=0.0), False),
     ],
 )
-def test_what_lets_it_go_on(view: LockView, fresh: bool):
+def test_what_lets_it_go_on(view: Lock, fresh: bool):
     assert is_fresh(OWN, view) is fresh
 
 
@@ -209,45 +218,39 @@ def test_a_round_that_takes_its_time_is_no_reason(timing: Timing):
 def test_silence_begins_anew_after_a_gap_in_looking():
     """The agent, too, stood still: of the time in between it knows nothing."""
     clock = Clock()
-    silence = Silence(clock)
+    silence = Duration(clock)
     found = []
     for _ in range(5):
         clock.now += 2
-        found.append(silence.look(silent=True))
+        found.append(silence.look(true=True))
     assert found[-1] == 8
     clock.now += 60
-    assert silence.look(silent=True) == 0
+    assert silence.look(true=True) == 0
     clock.now += 2
-    assert silence.look(silent=True) == 2
-    assert silence.look(silent=False) == 0
+    assert silence.look(true=True) == 2
+    assert silence.look(true=False) == 0
 
 
-@pytest.mark.parametrize("left", ["", HELD, ENDING])
-def test_it_asks_for_it_once_in_a_while_and_not_while_a_hook_holds_it(left: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]):
-    clock = Clock()
-    hung = Hung(tmp_path, clock)
-    (tmp_path / MARK).touch()
-    if left:
-        (tmp_path / left).touch()
-    look: Callable[[], None] = lambda: hung.look(OWN, LATE, TIMING, 12.0, leads=False, is_paused=lambda: False)  # noqa: E731
-    look()
-    assert (tmp_path / HUNG).exists() is not bool(left)
-    if left:
-        return
-    (tmp_path / HUNG).unlink()
-    clock.now += AGAIN - 1
-    look()
-    assert not (tmp_path / HUNG).exists()
-    clock.now += 1
-    look()
-    assert (tmp_path / HUNG).exists()
-    assert capsys.readouterr().out.count("asking the first process") == 2
+STANDS_STILL = View(OWN, LATE, server=OwnServer(silent_for=12.0, restartable=True), now=1000.0, answers={LOCK: LATE, PAUSED: False})
 
 
-def test_not_where_a_human_has_paused_patroni(tmp_path: Path):
-    (tmp_path / MARK).touch()
-    Hung(tmp_path, Clock()).look(OWN, LATE, TIMING, 12.0, leads=False, is_paused=lambda: True)
-    assert not (tmp_path / HUNG).exists()
+def test_it_is_killed_once_in_a_while():
+    asked, actions = hung_patroni.decide(NEVER, STANDS_STILL)
+    assert len(actions) == 1
+    assert hung_patroni.decide(asked, replace(STANDS_STILL, now=1000.0 + AGAIN - 1)) == (asked, [])
+    assert hung_patroni.decide(asked, replace(STANDS_STILL, now=1000.0 + AGAIN))[1] == actions
+
+
+SPARED = {
+    "a hook holds it": replace(STANDS_STILL, server=replace(STANDS_STILL.server, held=True)),
+    "a human has paused it": replace(STANDS_STILL, answers={LOCK: LATE, PAUSED: True}),
+    "nobody knows whether it is paused": replace(STANDS_STILL, answers={LOCK: LATE, PAUSED: None}),
+}
+
+
+@pytest.mark.parametrize("case", SPARED)
+def test_it_is_not_killed_where(case: str):
+    assert hung_patroni.decide(NEVER, SPARED[case]) == (NEVER, [])
 
 
 def test_a_watch_that_begins_with_an_old_renewal_makes_no_dead_holder_look_alive(server: Server):

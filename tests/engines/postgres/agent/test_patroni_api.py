@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from sos_constructs.engines.postgres import patroni as declared
+from sos_constructs.engines.postgres.agent.executor.patroni import patch_config, reload
 from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError, difference
 
 import pytest
@@ -71,8 +72,8 @@ def test_state(fake: FakePatroni, patroni: Patroni):
 
 
 def test_unsafe_calls(fake: FakePatroni, patroni: Patroni):
-    patroni.reload()
-    patroni.patch_dynamic_config({"ttl": 30})
+    reload(patroni)
+    patch_config(patroni, {"ttl": 30})
     assert fake.calls == [("POST /reload", None, "patroni:canary"), ("PATCH /config", {"ttl": 30}, "patroni:canary")]
 
 
@@ -80,7 +81,7 @@ def test_unsafe_calls(fake: FakePatroni, patroni: Patroni):
 def test_refused_calls_say_the_status_and_nothing_else(status: int, fake: FakePatroni, patroni: Patroni):
     fake.answers["POST /reload"] = (status, "canary")
     with pytest.raises(PatroniError, match=rf"^POST /reload: HTTP {status}$") as raised:
-        patroni.reload()
+        reload(patroni)
     assert raised.value.__suppress_context__
 
 

@@ -12,8 +12,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.entry.patroni_process import ENDING, HELD, HUNG, HURRY, LIMIT, MARK, PatroniProcess
+from sos_constructs.engines.postgres.agent.entry.patroni_process import LIMIT, PatroniProcess
 from sos_constructs.engines.postgres.agent.entry.takeover import CLAIM_SECONDS, CONFIRM_SECONDS
+from sos_constructs.engines.postgres.agent.marks import ENDING, HELD, HUNG, HURRY, RESTARTABLE
 
 import pytest
 
@@ -64,7 +65,7 @@ class Container:
         return float((self.folder / "alarm").read_text())
 
     def may_be_killed(self) -> bool:
-        return (self.folder / MARK).exists()
+        return (self.folder / RESTARTABLE).exists()
 
 
 @pytest.fixture
@@ -76,7 +77,7 @@ def container(tmp_path: Path) -> Iterator[Container]:
         process.communicate()
 
 
-LIVES = f"until [ -e {MARK} ]; do sleep 0.02; done"
+LIVES = f"until [ -e {RESTARTABLE} ]; do sleep 0.02; done"
 ONCE = f"echo begins; [ -e second ] && exit 3; touch second; {LIVES}; kill -9 $$"
 """Killed when it has lived for long enough; the second one ends by itself."""
 
@@ -156,8 +157,8 @@ def test_a_signal_reaches_a_patroni_that_is_just_being_started(tmp_path: Path, m
 
 def test_on_the_way_to_its_end_nothing_is_started(container: Container):
     """The hook that prepares the end may have begun before the mark was due."""
-    stays = f"for _ in $(seq 50); do [ -e {MARK} ] || break; sleep 0.02; done; [ ! -e {MARK} ] || echo marked"
-    process = container.start(f"touch {ENDING}; sleep 1; {stays}; touch {MARK}; kill -9 $$", "echo asked", life=0.5)
+    stays = f"for _ in $(seq 50); do [ -e {RESTARTABLE} ] || break; sleep 0.02; done; [ ! -e {RESTARTABLE} ] || echo marked"
+    process = container.start(f"touch {ENDING}; sleep 1; {stays}; touch {RESTARTABLE}; kill -9 $$", "echo asked", life=0.5)
     assert container.says() == []
     assert process.returncode == 137
 
@@ -198,15 +199,15 @@ def test_told_to_end_while_a_helper_is_asked_it_ends(container: Container):
 
 def test_a_mark_that_was_taken_away_counts(container: Container):
     """By the hook that prepares the end, and by nobody else."""
-    process = container.start(f"{LIVES}; rm {MARK}; kill -9 $$", "echo asked")
+    process = container.start(f"{LIVES}; rm {RESTARTABLE}; kill -9 $$", "echo asked")
     assert container.says() == []
     assert process.returncode == 137
 
 
 def test_what_the_container_before_left_does_not_count(container: Container):
-    for name in (MARK, HURRY, ENDING):
+    for name in (RESTARTABLE, HURRY, ENDING):
         (container.folder / name).touch()
-    container.start(f"ls; ls | grep -cE '^({MARK}|{HURRY}|{ENDING})$' || exit 5", life=60.0)
+    container.start(f"ls; ls | grep -cE '^({RESTARTABLE}|{HURRY}|{ENDING})$' || exit 5", life=60.0)
     assert container.ends() == 5
 
 

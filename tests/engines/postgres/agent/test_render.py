@@ -7,7 +7,7 @@ import stat
 from pathlib import Path
 
 from sos_constructs.engines.postgres import patroni
-from sos_constructs.engines.postgres.agent.fence.pg_hba import hba_line
+from sos_constructs.engines.postgres.agent.executor.pg_hba import hba_line
 from sos_constructs.engines.postgres.agent.member import Pod
 from sos_constructs.engines.postgres.agent.steps.configuration import render
 from sos_constructs.engines.postgres.agent.steps.patroni_file import as_text, declared_passwords, patroni_config, rendered_passwords

@@ -52,7 +52,8 @@ class Api:
     def __init__(self, members: list[dict[str, Any]]) -> None:
         self.now, self.restarts, self.answer = 100.0, 0, members
 
-    def restart_pending(self) -> None:
+    def call(self, *request: object, seconds: float) -> None:
+        assert request == ("POST", "/restart", {"restart_pending": True})
         self.restarts += 1
 
     def as_member(self, name: str) -> Member:

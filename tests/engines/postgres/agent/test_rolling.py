@@ -132,13 +132,16 @@ class Api:
         self.asked += 1
         assert labels["app.kubernetes.io/instance"] == "postgres"
         ready = {"conditions": [{"type": "Ready", "status": "True"}]}
-        return [{"metadata": {"name": name, "labels": {rolling.REVISION: revision}}, "status": ready} for name, revision in self.revisions.items()]
+        return [
+            {"metadata": {"name": name, "uid": f"{name} {made}", "labels": {rolling.REVISION: made}}, "status": ready} for name, made in self.revisions.items()
+        ]
 
-    def annotations(self, config_map: str) -> dict[str, str]:
-        assert config_map == "postgres-patroni-leader"
-        return {"leader": self.leader}
+    def metadata(self, path: str) -> dict[str, Any]:
+        assert path == "configmaps/postgres-patroni-leader"
+        return {"annotations": {"leader": self.leader}}
 
-    def evict(self, pod: str) -> None:
+    def evict(self, pod: str, uid: str) -> None:
+        assert uid == f"{pod} {self.revisions[pod]}", "the pod that was judged, and not its successor"
         if self.refuse:
             raise Conflict
         self.evicted.append(pod)

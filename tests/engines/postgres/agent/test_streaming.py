@@ -21,7 +21,7 @@ class FakeKube:
         self.evicted: list[str] = []
         self.refuse: type[Exception] | None = None
 
-    def evict(self, pod: str) -> None:
+    def evict(self, pod: str, _uid: str) -> None:
         if self.refuse:
             raise self.refuse
         self.evicted.append(pod)

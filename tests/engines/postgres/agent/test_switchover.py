@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
+from sos_constructs.engines.postgres.agent.executor.processes import LOOK_SECONDS
 from sos_constructs.engines.postgres.agent.hooks import handover, switchover
 from sos_constructs.engines.postgres.agent.hooks.switchover import Request, requested, switch_over
 from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError
@@ -110,10 +111,10 @@ def test_it_is_something_else(container: Container, asked: dict[str, str]):
 
 
 def test_nobody_ever_asked(container: Container, monkeypatch: pytest.MonkeyPatch):
-    def missing(_config_map: str) -> dict[str, str]:
+    def missing(_path: str) -> dict[str, str]:
         raise NotFound("GET configmaps/pg-failover: HTTP 404")
 
-    monkeypatch.setattr(container, "annotations", missing)
+    monkeypatch.setattr(container, "metadata", missing)
     assert asks(container) is None
 
 
@@ -140,7 +141,7 @@ def test_the_candidate_gets_the_lock(container: Container, members: Members):
     assert datetime.fromisoformat(str(written["renewTime"])).tzinfo
     assert container.happened[-1] == GOES_ON
     assert members.urls == ["http://10.1.2.3:8008"], "where the candidate's entry says that it is"
-    assert container.now == pytest.approx(handover.SERVICE_AHEAD_SECONDS + 3 * handover.LOOK_SECONDS), "nobody is waited for"
+    assert container.now == pytest.approx(handover.SERVICE_AHEAD_SECONDS + 3 * LOOK_SECONDS), "nobody is waited for"
 
 
 def test_a_candidate_that_is_a_moment_behind_is_waited_for(container: Container, members: Members):
@@ -161,7 +162,7 @@ def test_to_a_candidate_that_lacks_something_patroni_elects(
     members.received = [received]
     run(container, "pg-1")
     assert container.happened == [*BEGINS, FORGOTTEN, VACATED, GOES_ON]
-    assert container.now < handover.SERVICE_AHEAD_SECONDS + 3 * handover.LOOK_SECONDS + switchover.CANDIDATE_SECONDS + 0.2
+    assert container.now < handover.SERVICE_AHEAD_SECONDS + 3 * LOOK_SECONDS + switchover.CANDIDATE_SECONDS + 0.2
     assert "warning" in capsys.readouterr().out
 
 

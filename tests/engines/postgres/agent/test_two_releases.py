@@ -8,15 +8,17 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from sos_constructs.engines.postgres.agent import dcs as lock_store
+from sos_constructs.engines.postgres.agent import dcs
 from sos_constructs.engines.postgres.agent import members as serving
 from sos_constructs.engines.postgres.agent.__main__ import ACTIONS
 from sos_constructs.engines.postgres.agent.entry import patroni_process
-from sos_constructs.engines.postgres.agent.fence import pg_hba as fence
+from sos_constructs.engines.postgres.agent.executor import pg_hba as fence
+from sos_constructs.engines.postgres.agent.executor.api_server import write
 from sos_constructs.engines.postgres.failover import FastFailover
 from sos_constructs.runtime.actions import Actions
 from sos_constructs.secrets.certificates import DevelopmentCa
@@ -28,7 +30,22 @@ from tests.engines.postgres.example import spec
 from tests.engines.postgres.fast.world import FakeApi
 from tests.engines.postgres.mounted import certificate, environment, mount
 
-TODAY = SimpleNamespace(fence=fence, lock_store=lock_store, patroni_process=patroni_process, serving=serving)
+
+class TodaysStore:
+    """Today's patches and their executor, under the names that the release before has for them."""
+
+    def __init__(self, api: Any, scope: str, role_label: str) -> None:
+        read = dcs.Dcs(api, scope)
+        self.lock, self.address = read.lock, read.address
+        self.strike_off = lambda pod: write(api, serving.remove_member(api.metadata(f"pods/{pod}"), role_label))
+        self._write = partial(write, api)
+
+    def __getattr__(self, name: str) -> Callable[..., None]:
+        names = {"release": "expire_leader", "renew": "update_leader", "touch": "touch_leader", "vacate": "delete_leader", "pass_on": "take_leader"}
+        return lambda *arguments: self._write(getattr(dcs, names.get(name, name))(*arguments))
+
+
+TODAY = SimpleNamespace(fence=fence, lock_store=SimpleNamespace(Store=TodaysStore), patroni_process=patroni_process, serving=serving)
 
 
 @pytest.fixture(scope="module")
@@ -72,11 +89,15 @@ def test_what_one_writes_on_the_lock_the_other_reads(pair: tuple[Any, Any], chan
     writer, reader = pair
     api = FakeApi()
     api.set("configmaps/pg-leader", leader="pg-0", renewTime="r1", ttl="20")
-    before_it = vars(store(reader, api).lock())
+
+    def read(release: Any) -> tuple[object, ...]:
+        lock = store(release, api).lock()
+        return lock.holder, lock.renewed, lock.released, lock.flags, lock.touches
+
+    before_it = read(reader)
     CHANGES[change](store(writer, api), store(writer, api).lock())
-    seen, meant = (vars(store(release, api).lock()) for release in (reader, writer))
-    assert [key for key in seen.keys() & meant.keys() if seen[key] != meant[key]] == []
-    assert {key for key in seen if seen[key] != before_it[key]} - {"version"}, "the reader sees that something has changed"
+    assert read(reader) == read(writer)
+    assert read(reader) != before_it, "the reader sees that something has changed"
 
 
 def test_a_member_that_one_struck_off_the_other_knows_as_such(pair: tuple[Any, Any]):
@@ -87,9 +108,9 @@ def test_a_member_that_one_struck_off_the_other_knows_as_such(pair: tuple[Any, A
     store(writer, api).strike_off("pg-0")
     assert api.labels["pods/pg-0"].items() >= {name: value for name, value in reader.serving.OUT.items() if value is not None}.items()
     assert store(reader, api).address("pg-0") == "10.0.0.1"
-    changes = len(api.changes)
+    changed = dict(api.notes["pods/pg-0"]), dict(api.labels["pods/pg-0"])
     store(reader, api).strike_off("pg-0")
-    assert len(api.changes) == changes, "there is nothing left to do"
+    assert (api.notes["pods/pg-0"], api.labels["pods/pg-0"]) == changed, "there is nothing left to do"
 
 
 def test_what_one_did_to_its_member_the_other_counts(release_before: SimpleNamespace, tmp_path: Path):

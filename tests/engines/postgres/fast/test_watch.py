@@ -14,7 +14,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.dcs import Lock, Store
+from sos_constructs.engines.postgres.agent.dcs import Lock, expire_leader, flag, unflag
+from sos_constructs.engines.postgres.agent.executor.api_server import write
 from sos_constructs.engines.postgres.agent.failover import evidence, fast, surroundings
 from sos_constructs.engines.postgres.agent.failover import rounds as fast_watch
 from sos_constructs.engines.postgres.agent.failover.cut import UNKNOWN, About
@@ -74,7 +75,8 @@ class FakeApi:
         threading.Thread(target=self.server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
 
     def lock(self, **annotations: str) -> None:
-        self.objects[LEADER] = {"annotations": {"leader": "postgres-1", "renewTime": "r1", "ttl": "20"} | annotations, "resourceVersion": "7"}
+        notes = {"leader": "postgres-1", "renewTime": "r1", "ttl": "20"} | annotations
+        self.objects[LEADER] = {"name": LEADER.partition("/")[2], "annotations": notes, "resourceVersion": "7"}
 
 
 @pytest.fixture
@@ -93,22 +95,19 @@ def member(tmp_path: Path, api: FakeApi, monkeypatch: pytest.MonkeyPatch) -> Mem
     return mount(tmp_path, spec(failover=FastFailover(), synchronous_mode_strict=True))
 
 
-def store(member: Member) -> Store:
-    return surroundings.store_of(member, member.declared())
-
-
 def test_a_change_of_the_lock_is_refused_once_it_is_another(member: Member, api: FakeApi):
     api.lock()
-    lock = store(member).lock()
-    store(member).flag(lock, "postgres-0")
-    assert store(member).lock().flagged == {"postgres-0"}
+    dcs = surroundings.dcs_of(member, member.declared())
+    lock = dcs.lock()
+    write(dcs.kube, flag(lock, "postgres-0"))
+    assert dcs.lock().flagged == {"postgres-0"}
     with pytest.raises(Conflict):
-        store(member).release(lock)
-    assert not store(member).lock().released
-    store(member).release(store(member).lock())
-    assert store(member).lock().released
-    store(member).withdraw(store(member).lock(), "postgres-0")
-    assert store(member).lock().flags == {}
+        write(dcs.kube, expire_leader(lock))
+    assert not dcs.lock().released
+    write(dcs.kube, expire_leader(dcs.lock()))
+    assert dcs.lock().released
+    write(dcs.kube, unflag(dcs.lock(), "postgres-0"))
+    assert dcs.lock().flags == {}
 
 
 @pytest.mark.parametrize(
@@ -180,7 +179,7 @@ def test_steps_are_counted(member: Member):
 
 def test_a_gap_in_watching_begins_the_count_anew():
     now = [100.0]
-    renewals, lock = Renewals(lambda: now[0]), Lock("a", "r1", released=False, flags={}, version="1")
+    renewals, lock = Renewals(lambda: now[0]), Lock("a", "r1")
     age = renewals.age(lock)
     assert age == 0
     for _ in range(4):
@@ -190,7 +189,7 @@ def test_a_gap_in_watching_begins_the_count_anew():
     now[0] += GAP + 0.1
     assert renewals.age(lock) == 0
     now[0] += 1
-    assert renewals.age(Lock("a", "r2", released=False, flags={}, version="2")) == 0
+    assert renewals.age(Lock("a", "r2")) == 0
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.dcs import Store
+from sos_constructs.engines.postgres.agent.dcs import Dcs
 from sos_constructs.engines.postgres.agent.failover import cut as fast_cut
 from sos_constructs.engines.postgres.agent.failover.cut import Cut
 from sos_constructs.engines.postgres.agent.failover.evidence import Renewals
@@ -38,7 +38,14 @@ class FakeApi:
             raise KubeError("GET: TimeoutError")
         if path in self.gone:
             raise NotFound(f"GET {path}: HTTP 404")
-        return {"annotations": dict(self.notes[path]), "labels": dict(self.labels.get(path, {})), "resourceVersion": str(self.versions.get(path, 0))}
+        named = {"name": path.partition("/")[2], "resourceVersion": str(self.versions.get(path, 0))}
+        return {"annotations": dict(self.notes[path]), "labels": dict(self.labels.get(path, {})), **named}
+
+    def within(self, _seconds: float) -> FakeApi:
+        return self
+
+    def pods(self, _labels: object) -> list[dict[str, Any]]:
+        return [self.metadata(path) for path in self.notes if path.startswith("pods/")]
 
     def annotate(self, path: str, version: str, annotations: Mapping[str, str | None], labels: Mapping[str, str | None] | None = None) -> None:
         if self.before_change:
@@ -123,7 +130,7 @@ class World:
         self.agents[pod] = Agent(
             pod=pod,
             detect=6.0,
-            store=Store(self.api, "pg", "role"),  # type: ignore[arg-type]  # a fake
+            dcs=Dcs(self.api, "pg"),  # type: ignore[arg-type]  # a fake
             cut=Cut(folder, self.clock, self.sleep),
             renewals=Renewals(self.clock),
             count=lambda step: self.counted.append(f"{pod} {step}"),
@@ -156,9 +163,10 @@ class World:
     def around(self, pod: str) -> Surroundings:
         return Surroundings(
             own_host=HOSTS[pod],
+            role_label="role",
             psql=self.servers[pod],  # type: ignore[arg-type]  # a fake
             paused=lambda: self.pause,
-            host=self.agents[pod].store.address,
+            host=self.agents[pod].dcs.address,
             silent=lambda _host, _within: self.silent,
             unfed=lambda host: host in {HOSTS[each] for each in self.unfed},
         )

@@ -894,7 +894,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+        sos-constructs/agent-digest: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
         sos-constructs/restart-checksum: 5cf1950a2f8b4a9d9104187886f04737a637b50ed0656527d49e645f456b791e
       labels:
         app.kubernetes.io/instance: shop
@@ -1097,7 +1097,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1221,7 +1221,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:03c12a39d35d96e7dd400870aa918041e40762a77cbe4d505d92759b86c8cb80
+              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1294,7 +1294,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: shop-agent-03c12a39d3
+            name: shop-agent-f0b46b34ea
           name: agent-archive
         - configMap:
             defaultMode: 292

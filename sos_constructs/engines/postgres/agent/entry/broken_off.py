@@ -16,6 +16,8 @@ from sos_constructs.runtime.files import read_json, write_whole
 from sos_constructs.runtime.kube_api import Kube, NotFound
 from sos_constructs.runtime.log import log
 
+from ..dcs import Dcs, cancel_initialization
+from ..executor.api_server import write
 from ..members import members
 
 PART = "agent/restore.part"
@@ -42,9 +44,8 @@ def forget(config: dict[str, Any], kube: Kube) -> None:
     can_start = (data_dir / CONTROL).exists()
     if can_start and (data_dir / SETTINGS).exists() and not part.exists() and not (data_dir / "recovery.signal").exists():
         return
-    name = f"configmaps/{config['scope']}-config"
     try:
-        metadata = kube.metadata(name)
+        metadata = Dcs(kube, config["scope"]).metadata("config")
     except NotFound:
         metadata = {}
     others = {member["name"]: member for member in members(kube, config)}
@@ -66,7 +67,7 @@ def forget(config: dict[str, Any], kube: Kube) -> None:
         else:
             shutil.rmtree(data_dir, ignore_errors=True)
     if begun:
-        kube.annotate(name, metadata["resourceVersion"], {"initialize": None})
+        write(kube, cancel_initialization(metadata))
     part.unlink(missing_ok=True)
 
 

@@ -17,23 +17,16 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from sos_constructs.runtime.process import buried, is_dead
+from sos_constructs.runtime.process import buried
+
+from ..executor.processes import end_late_hold, hand_on, kill_patroni
+from ..marks import ENDING, HELD, HUNG, HURRY, RESTARTABLE, is_held
 
 LIFE = 30.0
 """Seconds that a Patroni must have lived to be started again. One that ends sooner would probably end again."""
 LIMIT = 18.0
 """Seconds from the end of the old Patroni until the new one must have taken over. Less than the smallest ``ttl``: 20 s, counted from the renewal
 that comes later."""
-MARK = "may-be-killed"
-"""File beside Patroni's configuration. While it exists, a Patroni that is killed is started again."""
-HELD = "held"
-"""File beside Patroni's configuration while a hook pauses Patroni (hooks/handover.py). It holds the hook's process id and the monotonic time of the end."""
-ENDING = "ending"
-"""File beside Patroni's configuration: the container is about to end (hooks/pre_stop.py)."""
-HURRY = "hurry"
-"""File beside Patroni's configuration: Patroni's ``before_stop`` has no time, and does nothing (hooks/pre_stop.py)."""
-HUNG = "hung"
-"""File beside Patroni's configuration: Patroni hangs and is to be killed (fence/hung.py)."""
 ENDS = frozenset({signal.SIGTERM, signal.SIGINT, signal.SIGQUIT, signal.SIGABRT})
 
 HELPER = (sys.executable, "-B", "-m", "agent.entry.takeover")
@@ -58,7 +51,7 @@ class PatroniProcess:
         self._end: int | None = None
         self._waiting: list[int] | None = []
         """Signals for a Patroni that is just being started; None when there is one that can take them."""
-        for left in (ENDING, HELD, HUNG, HURRY, MARK):  # left by the previous container
+        for left in (ENDING, HELD, HUNG, HURRY, RESTARTABLE):  # left by the previous container
             (self._folder / left).unlink(missing_ok=True)
         # the alarm works also while this process waits for a reader of its output
         signal.signal(signal.SIGALRM, lambda _number, _frame: os._exit(self._code))
@@ -84,9 +77,7 @@ class PatroniProcess:
             return
         if self._patroni.returncode is not None:
             return  # its number may be another process's by now
-        with suppress(ProcessLookupError):
-            os.kill(self._patroni.pid, number)  # not through Popen, which would reap the process itself
-            os.kill(self._patroni.pid, signal.SIGCONT)  # it may be paused by a hook (hooks/handover.py) that was killed, and would not receive the signal
+        hand_on(self._patroni.pid, number)  # not through Popen, which would reap the process itself
 
     def look(self) -> int | None:
         """Reap processes that have ended, and act on it. Returns the container's exit code when it must end, and None before."""
@@ -97,7 +88,7 @@ class PatroniProcess:
             elif self._helper is not None and pid == self._helper.pid:
                 self._helper.returncode = code
                 self._has_answered(code)
-        self._let_go()
+        end_late_hold(self._patroni.pid, self._folder)
         self._end_hung()
         if self._told_to_end and self._helper is not None:
             if self._confirming:
@@ -108,32 +99,18 @@ class PatroniProcess:
             self._mark()
         return self._end
 
-    def _let_go(self) -> None:
-        """Let a paused Patroni continue if the hook that paused it is dead or late. Otherwise the lock would expire while the server takes writes."""
-        try:
-            holder, until = (self._folder / HELD).read_text().split()
-            if time.monotonic() < float(until) and not is_dead(int(holder)):
-                return
-            with suppress(ProcessLookupError):
-                os.kill(self._patroni.pid, signal.SIGCONT)
-            (self._folder / HELD).unlink(missing_ok=True)
-        except (OSError, ValueError):
-            return
-
     def _end_hung(self) -> None:
         """Kill a Patroni that stands still. What follows is as for every Patroni that was killed. A request counts once."""
         try:
             (self._folder / HUNG).unlink()
         except OSError:
             return
-        if self._told_to_end or self._helper is not None or any((self._folder / name).exists() for name in (HELD, ENDING)):
-            return
-        with suppress(ProcessLookupError):
-            os.kill(self._patroni.pid, signal.SIGKILL)
+        if not (self._told_to_end or self._helper is not None or is_held(self._folder)):
+            kill_patroni(self._patroni.pid)
 
     def _has_ended(self, code: int) -> None:
         self._code = code if code >= 0 else 128 - code
-        again = code < 0 and (self._folder / MARK).exists() and not (self._folder / ENDING).exists() and not self._told_to_end and self._helper is None
+        again = code < 0 and (self._folder / RESTARTABLE).exists() and not (self._folder / ENDING).exists() and not self._told_to_end and self._helper is None
         self._unmark()
         if not again:
             self._end = self._code
@@ -165,10 +142,10 @@ class PatroniProcess:
         """If this Patroni is killed from now on, a new one is started. Each new one must live for ``LIFE`` seconds first."""
         self._may_be_killed = True
         with suppress(OSError):
-            (self._folder / MARK).touch()
+            (self._folder / RESTARTABLE).touch()
         if self._told_to_end or (self._folder / ENDING).exists():  # the end may have begun meanwhile
             self._unmark()
 
     def _unmark(self) -> None:
         with suppress(OSError):
-            (self._folder / MARK).unlink(missing_ok=True)
+            (self._folder / RESTARTABLE).unlink(missing_ok=True)

@@ -26,9 +26,11 @@ from sos_constructs.runtime.kube_api import Conflict, Kube, KubeError, in_pod
 from sos_constructs.runtime.log import log, say_as_first_process
 from sos_constructs.runtime.process import PARENT, STARTED, STATE, stat_of
 
-from ..dcs import Lock, Store
-from ..hooks.closing import STANDBY
-from ..hooks.handover import server_pid
+from ..dcs import Dcs, Lock, update_leader
+from ..executor.api_server import write
+from ..executor.pg_hba import STANDBY
+from ..executor.processes import server_pid
+from ..marks import CLAIMED
 from ..patroni_api import PatroniError, of_member
 from ..psql import SqlError, of_patroni
 
@@ -43,8 +45,6 @@ LOOK_SECONDS = 0.25
 APART_SECONDS = 2.0
 """Largest difference, in seconds, between the two recorded times of a server's start. From three on, Patroni does not recognize the server."""
 TRIES = 3
-CLAIMED = "claimed"
-"""File beside Patroni's configuration. It holds the renewal that ``claim`` made, so that ``confirm`` can tell it from the new Patroni's."""
 
 
 def is_held(lock: Lock, own: str) -> bool:
@@ -52,7 +52,7 @@ def is_held(lock: Lock, own: str) -> bool:
     return lock.holder == own and not (lock.released or lock.flagged)
 
 
-def claim(store: Store, config: dict[str, Any], folder: Path, proc: Path) -> str:
+def claim(dcs: Dcs, config: dict[str, Any], folder: Path, proc: Path) -> str:
     """Renew the lock for a Patroni that is about to start. Returns the reason why it was not renewed; empty when it was.
 
     :raises KubeError: when the API server does not answer.
@@ -60,7 +60,7 @@ def claim(store: Store, config: dict[str, Any], folder: Path, proc: Path) -> str
     """
     data_dir = Path(config["postgresql"]["data_dir"])
     for _ in range(TRIES):
-        lock = store.lock()
+        lock = dcs.lock()
         if not is_held(lock, config["name"]):
             return "this member does not hold the lock, or is losing it"
         if not within(ORPHAN_SECONDS, LOOK_SECONDS, lambda: orphans(proc) == {server_pid(data_dir)}):
@@ -68,7 +68,8 @@ def claim(store: Store, config: dict[str, Any], folder: Path, proc: Path) -> str
         if wrong := cannot_go_on(config, proc):
             return wrong
         with suppress(Conflict):
-            write_whole(folder / CLAIMED, store.renew(lock))
+            write(dcs.kube, renewal := update_leader(lock))
+            write_whole(folder / CLAIMED, str(renewal.annotations["renewTime"]))
             return ""
     return "the lock keeps changing"
 
@@ -99,13 +100,13 @@ def is_recognized(proc: Path, data_dir: Path) -> bool:
         return False
 
 
-def confirm(store: Store, config: dict[str, Any], folder: Path) -> str:
+def confirm(dcs: Dcs, config: dict[str, Any], folder: Path) -> str:
     """Wait until the new Patroni has renewed the lock and reports a running primary. Returns the reason why it has not; empty when it has."""
     own, patroni = config["name"], of_member(config, "127.0.0.1", own=True)
     claimed, until = (folder / CLAIMED).read_text(), time.monotonic() + CONFIRM_SECONDS
     while time.monotonic() < until:
         with suppress(KubeError, PatroniError):
-            lock = store.lock()
+            lock = dcs.lock()
             if lock.holder != own:
                 return "this member no longer holds the lock"
             if lock.renewed != claimed and patroni.health(seconds=1).leads:
@@ -130,21 +131,21 @@ def main(arguments: list[str], kube: Kube, proc: Path = Path("/proc")) -> int:
     """Run one verb. Returns the exit code: 0 when it succeeded."""
     file, verb = Path(arguments[0]), arguments[1]
     config = json.loads(file.read_text())
-    store = Store(kube, config["scope"], config["kubernetes"]["role_label"])
+    dcs = Dcs(kube, config["scope"])
     try:
         if verb == "claim":
             with limit(CLAIM_SECONDS):
-                wrong = claim(store, config, file.parent, proc)
+                wrong = claim(dcs, config, file.parent, proc)
         else:
-            wrong = confirm(store, config, file.parent)
+            wrong = confirm(dcs, config, file.parent)
     except (KubeError, SqlError, TooLong, OSError) as error:
         wrong = str(error)
     if wrong:
-        log("error", "again", f"Patroni was killed, and the server ends with it: {wrong}")
+        log("error", "takeover", f"Patroni was killed, and the server ends with it: {wrong}")
     elif verb == "claim":
-        log("warning", "again", "Patroni was killed: starting it again beside its server")
+        log("warning", "takeover", "Patroni was killed: starting it again beside its server")
     else:
-        log("info", "again", "Patroni is back, and has renewed the lock")
+        log("info", "takeover", "Patroni is back, and has renewed the lock")
     return 1 if wrong else 0
 
 

@@ -6,12 +6,13 @@ import http.client
 import socket
 import ssl
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from typing import Any
 
 from ..dcs import Lock
-from ..tls import SSL_REQUEST
+from ..tls import SSL_REQUEST, rest_api
 
 ANSWER = 1.0
 """Time limit, in seconds, for an answer of a living leader."""
@@ -36,6 +37,12 @@ class Renewals:
             self._seen, self._since = seen, now
         self._last = now
         return now - self._since
+
+
+def is_silent(config: Mapping[str, Any], host: str, within: float = ANSWER) -> bool:
+    """:func:`silent`, at the ports of Patroni's configuration."""
+    api = rest_api(config)
+    return silent(host, api.port, int(config["postgresql"]["listen"].rpartition(":")[2]), tls=api.scheme == "https", within=within)
 
 
 def silent(host: str, rest_port: int, postgres_port: int, *, tls: bool, within: float = ANSWER) -> bool:

@@ -17,7 +17,10 @@ from dataclasses import dataclass, field
 from sos_constructs.runtime.kube_api import Conflict, KubeError
 from sos_constructs.runtime.log import log
 
-from ..dcs import Lock, Store
+from ..actions import Patch
+from ..dcs import Dcs, Lock, expire_leader, flag, seal, unflag
+from ..executor.api_server import write
+from ..members import remove_member
 from . import cut as fast_cut
 from .cut import About, Cut
 from .evidence import ANSWER, Renewals
@@ -42,7 +45,7 @@ class Agent:
 
     pod: str
     detect: float
-    store: Store
+    dcs: Dcs
     cut: Cut
     renewals: Renewals
     count: Callable[[str], None]
@@ -54,7 +57,7 @@ class Agent:
 
     def round(self, around: Surroundings) -> float:
         """Check the lock once, and act. Returns the seconds until the next round."""
-        lock = self.store.lock()
+        lock = self.dcs.lock()
         age, about = self.renewals.age(lock), self.cut.about()
         try:
             if about is None:
@@ -76,7 +79,7 @@ class Agent:
         if age < self.detect - ANSWER or not self._evidence(lock.holder, around):
             return
         self.sleep(max(0.0, self.detect - self.renewals.age(lock)))
-        now = self.store.lock()
+        now = self.dcs.lock()
         if (now.holder, now.renewed, now.released) == (lock.holder, lock.renewed, False) and self.renewals.age(now) >= self.detect:
             self._cuts(now, f"no renewal for {self.detect:.0f} s, and neither Patroni nor PostgreSQL answers")
             self._proceed(now, around)
@@ -89,7 +92,7 @@ class Agent:
         self._asked_about = lock.renewed
         if not around.unfed(around.own_host):
             return False
-        voters, host = self.store.voters(), around.host(lock.holder)
+        voters, host = self.dcs.voters(), around.host(lock.holder)
         if voters.leader != lock.holder or self.pod not in voters.names or len(voters.names) == 1 or around.paused() or not host:
             return False
         return around.silent(host, GLANCE) and all(around.unfed(around.host(name)) for name in voters.names - {self.pod})
@@ -119,15 +122,15 @@ class Agent:
 
     def _flags(self, lock: Lock, around: Surroundings) -> None:
         self.cut.complete(around.psql)
-        self.store.flag(lock, self.pod)
+        self._write(flag(lock, self.pod))
         self._tell("flags", "its WAL receiver is gone and cannot come back", lock)
         try:
-            self.store.strike_off(lock.holder)
+            self._write(remove_member(self.dcs.kube.metadata(f"pods/{lock.holder}"), around.role_label))
         except KubeError:
             return  # this step only saves seconds
 
     def _releases(self, lock: Lock) -> None:
-        voters = self.store.voters()
+        voters = self.dcs.voters()
         if voters.leader != lock.holder or self.pod not in voters.names or not voters.names <= lock.flagged:
             self._complete_since = None
             return
@@ -135,9 +138,9 @@ class Agent:
             self._complete_since = self.clock()
         if self.clock() - self._complete_since < TURN * sorted(voters.names).index(self.pod):
             return
-        self.store.seal(voters, lock.renewed)
+        self._write(seal(voters, lock.renewed))
         self._tell("seals", "every voter has flagged", lock, voters=sorted(voters.names))
-        self.store.release(lock)
+        self._write(expire_leader(lock))
         self._tell("releases", "no standby is left that could confirm a write to it", lock)
 
     def _sees_renewal(self, lock: Lock, about: About, around: Surroundings) -> None:
@@ -156,7 +159,7 @@ class Agent:
 
     def _withdraws(self, lock: Lock, around: Surroundings) -> None:
         if self.pod in lock.flags:
-            self.store.withdraw(lock, self.pod)
+            self._write(unflag(lock, self.pod))
         self._tell("withdraws", "the leader answers after all, or Patroni is paused", lock)
         self._reconnects("withdrawn", lock, around)
 
@@ -167,9 +170,12 @@ class Agent:
     def stop(self, around: Surroundings) -> None:
         """The option was removed: withdraw and reconnect, if this standby is cut off."""
         if self.cut.about() is not None:
-            lock = self.store.lock()
+            lock = self.dcs.lock()
             if not lock.released or lock.holder == self.pod:
                 self._withdraws(lock, around)
+
+    def _write(self, patch: Patch) -> None:
+        write(self.dcs.kube, patch)
 
     def _tell(self, step: str, reason: str, lock: Lock, **fields: object) -> None:
         self.count(step)

@@ -15,7 +15,7 @@ from ..member import Member
 from .cut import UNKNOWN, About, Cut
 from .evidence import Renewals
 from .fast import STEPS, Agent
-from .surroundings import store_of, surroundings
+from .surroundings import dcs_of, surroundings
 
 IDLE = 5.0
 """Seconds between two checks whether the option was added."""
@@ -45,7 +45,7 @@ class Failover:
             self._agent = new_agent(self._member, declared, self._steps)
         if self._agent is None:
             return IDLE
-        around = surroundings(self._member, declared, self._agent.store)
+        around = surroundings(self._member, declared, self._agent.dcs)
         if detect is None:
             self._agent.stop(around)
             self._agent = None
@@ -64,7 +64,7 @@ def keep_promise(member: Member) -> None:
         return
     about: About | None = None
     try:
-        lock = store_of(member, member.declared()).lock()
+        lock = dcs_of(member, member.declared()).lock()
         if member.pod.name in lock.flagged:
             about = About(lock.holder, lock.renewed)
     except NotFound:
@@ -102,7 +102,7 @@ def new_agent(member: Member, declared: Declared, steps: Counter[str]) -> Agent:
     return Agent(
         pod=member.pod.name,
         detect=0.0,
-        store=store_of(member, declared),
+        dcs=dcs_of(member, declared),
         cut=cut_of(member),
         renewals=Renewals(),
         count=lambda step: steps.update([step]),

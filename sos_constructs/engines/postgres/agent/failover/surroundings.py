@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
-from ..dcs import Store
+from ..dcs import Dcs
 from ..declared import Declared
 from ..patroni_api import Patroni, PatroniError
 from ..psql import Psql
 from ..tls import rest_api
-from .evidence import ANSWER, silent
+from .evidence import ANSWER, is_silent
 
 if TYPE_CHECKING:
     from ..member import Member
@@ -25,6 +26,7 @@ class Surroundings:
     """How a round asks its own server, its Patroni and the primary."""
 
     own_host: str
+    role_label: str
     psql: Psql
     paused: Callable[[], bool]
     host: Callable[[str], str]
@@ -35,18 +37,14 @@ class Surroundings:
     """Whether the Patroni at this host reports a running standby without a stream."""
 
 
-def store_of(member: Member, declared: Declared) -> Store:
-    """Patroni's store, accessed with this pod's rights."""
-    return Store(member.kube().within(API_SECONDS), declared.patroni["scope"], declared.patroni["kubernetes"]["role_label"])
+def dcs_of(member: Member, declared: Declared) -> Dcs:
+    """Patroni's objects, read with this pod's rights."""
+    return Dcs(member.kube().within(API_SECONDS), declared.patroni["scope"])
 
 
-def surroundings(member: Member, declared: Declared, store: Store) -> Surroundings:
+def surroundings(member: Member, declared: Declared, dcs: Dcs) -> Surroundings:
     """How a round asks this server, its Patroni, the leader and the other standbys."""
     api = rest_api(declared.patroni)
-    postgres = int(declared.patroni["postgresql"]["listen"].rpartition(":")[2])
-
-    def is_silent(host: str, within: float) -> bool:
-        return silent(host, api.port, postgres, tls=api.scheme == "https", within=within)
 
     def unfed(host: str) -> bool:
         try:
@@ -57,9 +55,10 @@ def surroundings(member: Member, declared: Declared, store: Store) -> Surroundin
 
     return Surroundings(
         own_host=member.pod.ip,
+        role_label=declared.patroni["kubernetes"]["role_label"],
         psql=member.psql(declared),
         paused=lambda: member.patroni(declared).health().paused,
-        host=store.address,
-        silent=is_silent,
+        host=dcs.address,
+        silent=partial(is_silent, declared.patroni),
         unfed=unfed,
     )

@@ -15,7 +15,7 @@ from sos_constructs.runtime.deadline import TooLong, limit
 from sos_constructs.runtime.files import write_whole
 from sos_constructs.runtime.log import log
 
-from ..fence import pg_hba as fence
+from ..executor import pg_hba as fence
 from ..psql import Psql, SqlError, of_patroni
 
 SECONDS = 3
@@ -23,7 +23,6 @@ SECONDS = 3
 SETTLED = 0.02
 """Seconds for the server to load the file, and for a session to end."""
 
-STANDBY = fence.STANDBY
 LEAVE_WAITS = f"{fence.END} AND wait_event IS DISTINCT FROM 'SyncRep'"
 """Ends all client sessions except those that wait for a standby. They show no rows, and their commits can still be acknowledged."""
 # Idle sessions and readers first. A session that is ended just before its wait begins makes its row visible at once; by then no reader is left.
@@ -61,11 +60,11 @@ def turn_out(folder: Path, psql: Psql) -> None:
     :raises SqlError: when PostgreSQL does not answer, or refuses.
     :raises OSError: when the fence's file cannot be written.
     """
-    if psql.query(STANDBY) == [["t"]]:
+    if psql.query(fence.STANDBY) == [["t"]]:
         return
     closed = False
     while not closed:
         write_whole(folder / fence.FILE, fence.CLOSED)
         found = psql.query(TURN_OUT)
         # While this member holds the lock, the agent may open the fence again before the server has loaded the file. So check it afterwards.
-        closed = not found and (folder / fence.FILE).read_text() == fence.CLOSED
+        closed = not found and fence.is_closed(folder)

@@ -20,7 +20,9 @@ from sos_constructs.runtime.deadline import TooLong, limit
 from sos_constructs.runtime.kube_api import Kube, KubeError, NotFound
 from sos_constructs.runtime.log import log
 
-from ..entry.patroni_process import ENDING, HURRY, MARK
+from ..dcs import Dcs
+from ..marks import ENDING, HURRY, RESTARTABLE
+from ..members import is_ending
 from .closing import close_in_time
 from .handover import hand_over
 
@@ -52,7 +54,7 @@ def leave(
     """
     config, not_before = json.loads(patroni_file.read_text()), clock() + SERVICE_AGAIN_SECONDS
     (patroni_file.parent / ENDING).touch()  # from here on the server ends, whatever happens to Patroni
-    (patroni_file.parent / MARK).unlink(missing_ok=True)
+    (patroni_file.parent / RESTARTABLE).unlink(missing_ok=True)
     try:
         left = seconds_left(kube, config["name"])
         if left < LEAST_SECONDS:
@@ -61,10 +63,11 @@ def leave(
         with limit(left * OWN_PART):
             if left > HANDOVER_SECONDS:
                 wait_for_voters(kube, config, clock, sleep, min(LONGEST, left - HANDOVER_SECONDS))
-            if holds_lock(kube, config["name"], config["scope"]) and not is_paused(kube, config["scope"]):
+            dcs = Dcs(kube, config["scope"])
+            if dcs.lock().holder == config["name"] and not dcs.is_paused():
                 stop(kube, config, patroni_file, partial(close_in_time, patroni_file.parent, config), not_before)
     except (KubeError, TooLong) as error:
-        log("warning", "farewell", str(error))
+        log("warning", "pre_stop", str(error))
 
 
 def wait_for_voters(kube: Kube, config: dict[str, Any], clock: Callable[[], float], sleep: Callable[[float], None], longest: float) -> None:
@@ -78,36 +81,20 @@ def wait_for_voters(kube: Kube, config: dict[str, Any], clock: Callable[[], floa
         if not waits_for:
             return
         if not told:
-            log("info", "farewell", "waiting until the other members that end have left the quorum", members=waits_for)
+            log("info", "pre_stop", "waiting until the other members that end have left the quorum", members=waits_for)
             told = True
         sleep(0.5)
-    log("warning", "farewell", "not waiting any longer")
+    log("warning", "pre_stop", "not waiting any longer")
 
 
 def leaving_voters(kube: Kube, own: str, scope: str, labels: dict[str, str]) -> list[str]:
     """The voters that are ending or gone while other members stay. Empty when this member does not hold the lock."""
-    if not holds_lock(kube, own, scope):
+    dcs = Dcs(kube, scope)
+    if dcs.lock().holder != own:
         return []
-    listed = kube.annotations(f"{scope}-sync").get("sync_standby") or ""
-    voters = {name for name in listed.split(",") if name}
-    staying = {pod["name"] for pod in kube.pods(labels) if "deletionTimestamp" not in pod} - {own}
+    voters = dcs.voters().names
+    staying = {pod["name"] for pod in kube.pods(labels) if not is_ending(pod)} - {own}
     return sorted(voters - staying) if staying else []
-
-
-def holds_lock(kube: Kube, own: str, scope: str) -> bool:
-    """Whether this member holds the leader lock, as the API server has it now."""
-    return kube.annotations(f"{scope}-leader").get("leader") == own
-
-
-def is_paused(kube: Kube, scope: str) -> bool:
-    """Whether Patroni is paused (``patronictl pause``). A paused Patroni keeps the lock when it stops."""
-    return bool(dynamic_config(kube, scope).get("pause"))
-
-
-def dynamic_config(kube: Kube, scope: str) -> dict[str, Any]:
-    """Patroni's dynamic configuration, as the API server has it."""
-    found: dict[str, Any] = json.loads(kube.annotations(f"{scope}-config").get("config") or "{}")
-    return found
 
 
 def seconds_left(kube: Kube, own: str) -> float:
@@ -119,4 +106,4 @@ def seconds_left(kube: Kube, own: str) -> float:
         pod = kube.metadata(f"pods/{own}")
     except NotFound:
         return 0.0
-    return float(pod.get("deletionGracePeriodSeconds", LONGEST + HANDOVER_SECONDS)) if "deletionTimestamp" in pod else 0.0
+    return float(pod.get("deletionGracePeriodSeconds", LONGEST + HANDOVER_SECONDS)) if is_ending(pod) else 0.0

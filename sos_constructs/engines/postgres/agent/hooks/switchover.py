@@ -15,18 +15,20 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timezone
-from functools import partial
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.runtime.kube_api import Conflict, Kube, KubeError, NotFound
+from sos_constructs.runtime.kube_api import Conflict, Kube, KubeError
 from sos_constructs.runtime.log import log
 from sos_constructs.runtime.process import Kill, send
 
-from ..dcs import Store
+from ..dcs import Dcs, cancel_failover, delete_leader, take_leader
+from ..executor.api_server import write
+from ..executor.processes import Processes
+from ..members import remove_member
 from ..patroni_api import PatroniError, of_member
-from .handover import TRIES, held_still, longest_hold, patroni_pid, running_server, stop_server
-from .pre_stop import holds_lock, is_paused
+from ..timing import Timing
+from .handover import TRIES, stop_server
 
 SOON = 5.0
 """A switchover that is scheduled for more than this many seconds later is not the reason why Patroni stops its server now."""
@@ -49,24 +51,16 @@ def requested(kube: Kube, config: dict[str, Any], now: Callable[[], datetime] = 
 
     :raises KubeError: when the API server does not answer.
     """
-    own, scope = config["name"], config["scope"]
-    asked = what_is_asked(kube, scope)
+    own, dcs = config["name"], Dcs(kube, config["scope"])
+    asked = dcs.failover()
     leader, candidate, scheduled = (asked.get(key) or "" for key in ("leader", "member", "scheduled_at"))
     if leader not in ("", own) or candidate == own or not (leader or candidate):
         return None
     if scheduled and (datetime.fromisoformat(scheduled) - now()).total_seconds() > SOON:
         return None
-    if not holds_lock(kube, own, scope) or is_paused(kube, scope):
+    if dcs.lock().holder != own or dcs.is_paused():
         return None
     return Request(candidate)
-
-
-def what_is_asked(kube: Kube, scope: str) -> dict[str, str]:
-    """Patroni's note of the failover or switchover that was requested; empty when there is none."""
-    try:
-        return kube.annotations(f"{scope}-failover")
-    except NotFound:
-        return {}  # none was ever requested
 
 
 def switch_over(
@@ -76,47 +70,51 @@ def switch_over(
 
     :param close: closes the server to clients and ends their sessions.
     """
-    patroni, server = patroni_pid(proc, patroni_file), running_server(Path(config["postgresql"]["data_dir"]), proc)
-    if patroni is None or server is None:
+    processes = Processes.find(config, patroni_file, proc, kill)
+    if processes is None:
         close()
         return
-    store, own = Store(kube, config["scope"], config["kubernetes"]["role_label"]), config["name"]
-    with held_still(patroni, kill, patroni_file.parent, longest_hold(config)):
-        data = stop_server(partial(store.resign, own), close, server, config, proc, kill)
+    dcs, own = Dcs(kube, config["scope"]), config["name"]
+
+    def leave() -> None:
+        write(kube, remove_member(kube.metadata(f"pods/{own}"), config["kubernetes"]["role_label"], second_label=False))
+
+    with processes.hold_patroni(Timing.read(config).longest_hold):
+        data = stop_server(leave, close, processes, config)
         if not data:
             return
         try:
-            lock = store.lock()
+            lock = dcs.lock()
             if lock.holder != own:
                 return
-            if request.candidate and is_voter(request.candidate, own, store) and has_everything(store.address(request.candidate), config, data):
-                store.pass_on(lock, request.candidate)
+            if request.candidate and is_voter(request.candidate, own, dcs) and has_everything(dcs.address(request.candidate), config, data):
+                write(kube, take_leader(lock, request.candidate))
                 log("info", "switchover", "the server has ended, and the lock is the candidate's", candidate=request.candidate)
                 return
             if request.candidate:  # by Patroni's rules only the candidate would take the free lock, whatever data it has
                 log("warning", "switchover", "the candidate does not have everything: Patroni elects", candidate=request.candidate)
-                forget(store)
-            store.vacate(lock)
+                cancel_request(dcs)
+            write(kube, delete_leader(lock))
             log("info", "switchover", "the server has ended, and the lock is free")
         except KubeError as error:
             log("warning", "switchover", str(error))
 
 
-def forget(store: Store) -> None:
+def cancel_request(dcs: Dcs) -> None:
     """Withdraw the request, also when another change of it comes first. As long as it stands, the lock must not be free.
 
     :raises KubeError: when the API server refuses or does not answer.
     """
     for _ in range(TRIES - 1):
         with suppress(Conflict):
-            store.forget_switchover()
+            write(dcs.kube, cancel_failover(dcs.metadata("failover")))
             return
-    store.forget_switchover()
+    write(dcs.kube, cancel_failover(dcs.metadata("failover")))
 
 
-def is_voter(candidate: str, own: str, store: Store) -> bool:
+def is_voter(candidate: str, own: str, dcs: Dcs) -> bool:
     """Whether the candidate is one of the voters that acknowledge this primary's commits. Another member could have a different log."""
-    voters = store.voters()
+    voters = dcs.voters()
     return voters.leader == own and candidate in voters.names
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from sos_constructs.runtime.certificates import InUse, Places, TlsPort
 
+from ..executor.patroni import reload
 from ..member import Member
 from ..patroni_api import Status
 from ..tls import of_postgresql, rest_api
@@ -36,6 +37,6 @@ class Renewal:
             postgresql = int(declared.patroni["postgresql"]["listen"].rpartition(":")[2])
             servers = {"PostgreSQL": of_postgresql(postgresql), "Patroni": TlsPort(rest_api(declared.patroni).port)}
             if in_use.late(servers):
-                member.patroni(declared).reload()
+                reload(member.patroni(declared))
                 in_use.loaded(servers)
         in_use.complain()

@@ -13,7 +13,8 @@ from sos_constructs.runtime.loop import NotYet
 
 from .. import scram
 from ..declared import Declared
-from ..fence import pg_hba as fence
+from ..executor import pg_hba as fence
+from ..executor.patroni import patch_config, reload
 from ..member import Member
 from ..patroni_api import Patroni, Status, difference
 from ..psql import Psql, SqlError
@@ -72,7 +73,7 @@ def reconcile_member(member: Member, status: Status) -> None:
         patroni = member.patroni(declared)
         write_whole(member.loaded_file, "")  # empty until Patroni has loaded it, so that a failure is tried again
         write_whole(member.patroni_file, wanted)
-        patroni.reload()
+        reload(patroni)
         write_whole(member.loaded_file, digest)
         log("info", "member", "reloaded", changed=[what for what, is_so in changed.items() if is_so])
     if status.running:
@@ -130,7 +131,7 @@ def reconcile_store(member: Member, status: Status, settled: Callable[[list[dict
             del change["postgresql"]["parameters"]
             change = {key: value for key, value in change.items() if value}
         if change:
-            patroni.patch_dynamic_config(change)
+            patch_config(patroni, change)
             log("info", "store", "changed Patroni's dynamic configuration", change=change)
     standby.reconcile(member, status)
 

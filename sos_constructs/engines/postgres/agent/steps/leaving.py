@@ -15,6 +15,7 @@ from typing import Any
 
 from sos_constructs.runtime.log import KnownError, log
 
+from ..executor.patroni import patch_config
 from ..member import Member
 
 NOTE = "sos_handover"
@@ -54,7 +55,7 @@ def end_writes(member: Member, note: dict[str, Any]) -> None:
 
     :param note: until when somebody must come back, or why nobody need.
     """
-    member.patroni(member.declared()).patch_dynamic_config({"standby_cluster": NOBODY, NOTE: note})
+    patch_config(member.patroni(member.declared()), {"standby_cluster": NOBODY, NOTE: note})
     log("warning", "handover", "this cluster takes no more writes", **note)
 
 
@@ -69,7 +70,7 @@ def finish(member: Member, token: str) -> None:
         return
     if time.time() > note.get("until", 0.0) - MARGIN:
         raise Refused("it took too long: this cluster takes writes again in a moment; try once more")
-    patroni.patch_dynamic_config({NOTE: {"until": None, "token": token}})
+    patch_config(patroni, {NOTE: {"until": None, "token": token}})
     log("warning", "handover", "handed over", token=token)
 
 
@@ -90,7 +91,7 @@ def is_left(member: Member, config: dict[str, Any]) -> bool:
 
 def take_writes(member: Member) -> None:
     """Have Patroni promote the leader."""
-    member.patroni(member.declared()).patch_dynamic_config({"standby_cluster": None, NOTE: None})
+    patch_config(member.patroni(member.declared()), {"standby_cluster": None, NOTE: None})
 
 
 VERBS: Mapping[str, Callable[..., None]] = {"begin": begin, "finish": finish, "cancel": cancel}

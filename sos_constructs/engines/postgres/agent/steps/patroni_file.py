@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ..declared import Declared
-from ..fence import pg_hba as fence
+from ..executor import pg_hba as fence
 from ..member import Pod
 from ..tls import PREFER
 

@@ -19,6 +19,7 @@ from typing import Any
 
 from sos_constructs.runtime.log import log
 
+from ..executor.patroni import restart_pending
 from ..member import Member
 from ..patroni_api import Status
 
@@ -64,7 +65,7 @@ class Restarts:
         if self._settled(members) and turn(members, ours) == member.pod.name:
             self._settled.forget()
             log("info", "restarts", "restarting PostgreSQL in place", settings=sorted(ours & set(status.pending)))
-            member.patroni(declared).restart_pending()
+            restart_pending(member.patroni(declared))
 
 
 def turn(members: list[dict[str, Any]], ours: set[str]) -> str:

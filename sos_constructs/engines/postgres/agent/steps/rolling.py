@@ -19,8 +19,8 @@ from sos_constructs.runtime.log import log
 from sos_constructs.runtime.progress import Progress
 from sos_constructs.runtime.works import has_reported
 
-from ..declared import Declared
-from ..hooks.pre_stop import holds_lock
+from ..dcs import Dcs
+from ..executor.api_server import evict
 from ..member import Member
 from ..members import STANDBY_LEADER
 from ..patroni_api import Status
@@ -40,6 +40,7 @@ class Pod:
     """It is being terminated."""
     works: bool = True
     """Its agent has reported that its code works (works.py)."""
+    uid: str = ""
 
     @classmethod
     def read(cls, item: dict[str, Any]) -> Pod:
@@ -47,7 +48,7 @@ class Pod:
         metadata, conditions = item["metadata"], item.get("status", {}).get("conditions", [])
         ready = any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)
         works = has_reported(metadata.get("annotations", {}))
-        return cls(metadata["name"], metadata.get("labels", {}).get(REVISION, ""), ready, "deletionTimestamp" in metadata, works)
+        return cls(metadata["name"], metadata.get("labels", {}).get(REVISION, ""), ready, "deletionTimestamp" in metadata, works, metadata.get("uid", ""))
 
 
 @dataclass(frozen=True)
@@ -130,17 +131,18 @@ class Rolling:
         wanted = [f"{name}-{ordinal}" for ordinal in range(spec["replicas"])]
         # no commit waits in a standby cluster
         mode = declared.patroni["bootstrap"]["dcs"]["synchronous_mode"] if status.role == "primary" else False
-        act = Act("", "Patroni is paused") if status.paused else self._decide(member, declared, kube, wanted, state["updateRevision"], mode)
+        pods = [Pod.read(item) for item in kube.pod_objects(declared.patroni["kubernetes"]["labels"])]
+        act = Act("", "Patroni is paused") if status.paused else next_act(own, wanted, state["updateRevision"], pods, standbys(member.psql(declared)), mode)
         if act is None:
             return
         self._under_way = True
-        if act.pod and not holds_lock(kube, own, declared.patroni["scope"]):
+        if act.pod and Dcs(kube, declared.patroni["scope"]).lock().holder != own:
             act = Act("", "this member no longer holds the lock")
         if not act.pod:
             self._progress.waits(act.reason)
             return
         try:
-            kube.evict(act.pod)
+            evict(kube, act.pod, next(pod.uid for pod in pods if pod.name == act.pod))
         except Conflict:
             self._progress.waits("the disruption budget allows no eviction now")
             return
@@ -150,7 +152,3 @@ class Rolling:
     def _end(self) -> None:
         self._progress.made()
         self._under_way = False
-
-    def _decide(self, member: Member, declared: Declared, kube: Kube, wanted: list[str], revision: str, mode: object) -> Act | None:
-        pods = [Pod.read(item) for item in kube.pod_objects(declared.patroni["kubernetes"]["labels"])]
-        return next_act(member.pod.name, wanted, revision, pods, standbys(member.psql(declared)), mode)

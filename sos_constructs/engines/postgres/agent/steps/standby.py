@@ -12,6 +12,7 @@ from sos_constructs.runtime.loop import NotYet
 
 from .. import scram
 from ..declared import Declared
+from ..executor.patroni import patch_config
 from ..member import Member
 from ..members import STANDBY_LEADER
 from ..patroni_api import Status, difference
@@ -61,7 +62,7 @@ def reconcile(member: Member, status: Status) -> None:
     if leaving.NOTE in config:  # it was handed over, and follows from now on
         change[leaving.NOTE] = None
     if change:
-        patroni.patch_dynamic_config(change)
+        patch_config(patroni, change)
     check_password(declared, psql)
 
 

@@ -18,7 +18,10 @@ from sos_constructs.runtime.actions import Actions
 from sos_constructs.runtime.kube_api import Kube
 from sos_constructs.runtime.log import log
 
+from ..dcs import Dcs
 from ..declared import Declared
+from ..executor.api_server import evict
+from ..executor.patroni import reinitialize
 from ..member import Member
 from ..patroni_api import Status
 from .reinit import BROKEN, NotStreaming, Reinit, leader_of, replication_identity
@@ -79,7 +82,7 @@ class Restart:
             return
         if self.actions.is_recent("restart", self.wall(), RESTART_EVERY):
             raise NotStreaming("this standby does not stream, and a restart of its pod did not help")
-        kube.evict(self.pod)
+        evict(kube, self.pod)
         self.actions.note("restart", self.wall())
         log("warning", "streaming", "not streaming: restarting this pod", seconds=round(alone))
         self._alone_since = now
@@ -113,12 +116,12 @@ class Streaming:
     def _reinit(self, member: Member, declared: Declared, kube: Kube) -> Reinit:
         # the password that Patroni has loaded, not the Secret's next one
         login = json.loads(member.patroni_file.read_text())["postgresql"]["authentication"]["replication"]
-        scope = declared.patroni["scope"]
+        dcs = Dcs(kube, declared.patroni["scope"])
         return Reinit(
             pod=member.pod.name,
             actions=self._actions,
-            leader_now=lambda: kube.annotations(f"{scope}-leader").get("leader", ""),
-            system_id=lambda: kube.annotations(f"{scope}-config").get("initialize", ""),
+            leader_now=lambda: dcs.lock().holder,
+            system_id=lambda: dcs.notes("config").get("initialize", ""),
             leader_id=partial(replication_identity, declared.patroni["postgresql"]["bin_dir"], login=login),
-            act=member.patroni(declared).reinitialize,
+            act=partial(reinitialize, member.patroni(declared)),
         )

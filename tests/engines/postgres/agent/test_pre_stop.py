@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Any
 
 from sos_constructs.engines.postgres import names
-from sos_constructs.engines.postgres.agent.entry.patroni_process import ENDING, MARK
 from sos_constructs.engines.postgres.agent.hooks.pre_stop import HANDOVER_SECONDS, LEAST_SECONDS, LONGEST, OWN_PART, SERVICE_AGAIN_SECONDS, leave
+from sos_constructs.engines.postgres.agent.marks import ENDING, RESTARTABLE
 from sos_constructs.runtime.kube_api import KubeError, NotFound
 
 import pytest
@@ -35,6 +35,9 @@ class Api:
         return {"leader": self.leader, "sync_standby": self.voters}
 
     def metadata(self, path: str) -> dict[str, Any]:
+        kind, _, name = path.partition("/")
+        if kind == "configmaps":
+            return {"name": name, "annotations": self.annotations(name), "resourceVersion": "7"}
         if path not in self.known:
             raise NotFound(f"GET {path}: HTTP 404")
         return self.known[path]
@@ -175,7 +178,7 @@ def test_who_has_time_is_not_in_a_hurry(file: Path):
 
 
 def test_a_patroni_that_is_killed_from_here_on_is_not_started_again(file: Path):
-    (file.parent / MARK).touch()
+    (file.parent / RESTARTABLE).touch()
     waited(Api("pg-0", "pg-4", **STAY, pg_4="going"), file)
-    assert not (file.parent / MARK).exists()
+    assert not (file.parent / RESTARTABLE).exists()
     assert (file.parent / ENDING).exists(), "whatever the first process thought meanwhile"

@@ -9,8 +9,9 @@ import time
 from pathlib import Path
 from typing import Any
 
-from sos_constructs.engines.postgres.agent.entry import takeover as again
-from sos_constructs.engines.postgres.agent.hooks.closing import STANDBY
+from sos_constructs.engines.postgres.agent.entry import takeover
+from sos_constructs.engines.postgres.agent.executor.pg_hba import STANDBY
+from sos_constructs.engines.postgres.agent.marks import CLAIMED
 from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError, Status
 from sos_constructs.engines.postgres.agent.psql import Psql, SqlError
 from sos_constructs.runtime.kube_api import Conflict, KubeError
@@ -33,10 +34,10 @@ class Api:
         assert path == "configmaps/pg-leader"
         if self.away:
             raise KubeError("GET configmaps/pg-leader: TimeoutError")
-        return {"annotations": dict(self.notes), "resourceVersion": str(self.version)}
+        return {"name": "pg-leader", "annotations": dict(self.notes), "resourceVersion": str(self.version)}
 
     def annotate(self, path: str, version: str, annotations: dict[str, str | None], labels: object = None) -> None:
-        assert (path, version, labels) == ("configmaps/pg-leader", str(self.version), None)
+        assert (path, version, labels) == ("configmaps/pg-leader", str(self.version), {})
         if self.conflicts:
             self.conflicts -= 1
             self.version += 1
@@ -82,7 +83,7 @@ class World:
 
     def run(self, verb: str) -> int:
         kube: Any = self.api
-        return again.main([str(self.folder / "patroni.yml"), verb], kube, self.container.proc)
+        return takeover.main([str(self.folder / "patroni.yml"), verb], kube, self.container.proc)
 
 
 @pytest.fixture
@@ -97,7 +98,7 @@ def said(capsys: pytest.CaptureFixture[str]) -> str:
 def test_the_lock_is_renewed_for_a_patroni_that_is_to_come(world: World, capsys: pytest.CaptureFixture[str]):
     assert world.run("claim") == 0
     assert [list(change) for change in world.api.written] == [["renewTime"]]
-    assert (world.folder / again.CLAIMED).read_text() == world.api.written[0]["renewTime"]
+    assert (world.folder / CLAIMED).read_text() == world.api.written[0]["renewTime"]
     assert "starting it again" in said(capsys)
 
 
@@ -132,7 +133,7 @@ def test_beside_a_base_backup_or_a_rewind_nothing_is_started(world: World, capsy
     world.container.process(40, "1", "pg_rewind")
     assert (world.run("claim"), world.api.written) == (1, [])
     assert "another process of the old Patroni still runs" in said(capsys)
-    assert world.slept == pytest.approx(again.ORPHAN_SECONDS, abs=2 * again.LOOK_SECONDS)
+    assert world.slept == pytest.approx(takeover.ORPHAN_SECONDS, abs=2 * takeover.LOOK_SECONDS)
 
 
 def test_what_patroni_was_just_running_may_end(world: World, monkeypatch: pytest.MonkeyPatch):
@@ -187,14 +188,14 @@ def test_a_lock_that_was_touched_meanwhile_is_read_again(world: World):
 
 @pytest.mark.parametrize("verb", ["claim", "confirm"])
 def test_without_the_api_server_it_ends(world: World, verb: str, capsys: pytest.CaptureFixture[str]):
-    (world.folder / again.CLAIMED).write_text("r")
+    (world.folder / CLAIMED).write_text("r")
     world.api.away = True
     assert world.run(verb) == 1
     assert "the server ends with it" in said(capsys)
 
 
 def test_it_is_back_when_it_has_renewed_and_says_so(world: World, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch):
-    (world.folder / again.CLAIMED).write_text("r")
+    (world.folder / CLAIMED).write_text("r")
     world.health = None
 
     def sleep(seconds: float) -> None:
@@ -217,14 +218,14 @@ def test_it_is_back_when_it_has_renewed_and_says_so(world: World, capsys: pytest
     ids=["no renewal", "no answer", "takes it for a standby", "takes it for dead"],
 )
 def test_it_is_not_back_in_time(world: World, renewed: str, health: Status | None, capsys: pytest.CaptureFixture[str]):
-    (world.folder / again.CLAIMED).write_text("r")
+    (world.folder / CLAIMED).write_text("r")
     world.api.notes["renewTime"], world.health = renewed, health
     assert world.run("confirm") == 1
     assert "not back" in said(capsys)
-    assert world.slept == pytest.approx(again.CONFIRM_SECONDS, abs=0.5)
+    assert world.slept == pytest.approx(takeover.CONFIRM_SECONDS, abs=0.5)
 
 
 def test_a_successor_was_faster(world: World):
-    (world.folder / again.CLAIMED).write_text("r")
+    (world.folder / CLAIMED).write_text("r")
     world.api.notes |= {"leader": "pg-1", "renewTime": "s"}
     assert (world.run("confirm"), world.slept) == (1, 0)

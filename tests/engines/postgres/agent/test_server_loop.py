@@ -5,18 +5,19 @@ from __future__ import annotations
 import json
 import socket
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, cast
 
-from sos_constructs.engines.postgres.agent.entry.patroni_process import HUNG, MARK
-from sos_constructs.engines.postgres.agent.fence import watch as fence_watch
-from sos_constructs.engines.postgres.agent.fence.hung import Silence
-from sos_constructs.engines.postgres.agent.fence.pg_hba import prepare
-from sos_constructs.engines.postgres.agent.fence.watch import FenceWatch, timing_of
-from sos_constructs.engines.postgres.agent.lock_view import LockRecord, Timing
+from sos_constructs.engines.postgres.agent import inputs
+from sos_constructs.engines.postgres.agent.clients import Clients
+from sos_constructs.engines.postgres.agent.executor.pg_hba import prepare
+from sos_constructs.engines.postgres.agent.loop import AT_ONCE, ServerLoop
+from sos_constructs.engines.postgres.agent.marks import ENDING, HELD, HUNG, RESTARTABLE
 from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError, PatroniSilent
-from sos_constructs.engines.postgres.agent.psql import Psql
+from sos_constructs.engines.postgres.agent.psql import SqlError
+from sos_constructs.engines.postgres.agent.timing import Timing
+from sos_constructs.engines.postgres.agent.view import Known
 from sos_constructs.runtime.kube_api import Kube, KubeError
 
 import pytest
@@ -24,7 +25,6 @@ import pytest
 from tests.engines.postgres.agent.fakes import FakePatroni, FakePsql
 
 OWN = "postgres-0"
-CONFIG: dict[str, Any] = {"name": OWN, "scope": "postgres-patroni", "bootstrap": {"dcs": {"ttl": 20, "loop_wait": 3, "retry_timeout": 5}}}
 
 
 class Api:
@@ -55,9 +55,8 @@ class Member:
         self.psql = FakePsql(folder)
         self.psql.answer("pg_is_in_recovery", ("f",))
         prepare(folder)
-        (folder / MARK).touch()
-        clock = lambda: self.now  # noqa: E731
-        self.watch = FenceWatch(folder, LockRecord(OWN, clock), _silence=Silence(clock))
+        (folder / RESTARTABLE).touch()
+        self.loop = ServerLoop(Known(OWN, lambda: self.now))
 
     def renew(self, holder: str = OWN) -> None:
         self.api.lock = {"leader": holder, "renewTime": str(self.now), "ttl": "20"}
@@ -66,12 +65,15 @@ class Member:
         """For so long; what Patroni does not answer is no error here."""
         for _ in range(int(seconds * 2)):
             self.now += 0.5
-            try:
-                self.watch.look(
-                    CONFIG, Patroni(self.url, "patroni", "x"), Psql(str(self.psql.bin_dir), str(self.folder), "postgres"), cast("Kube", cast("Any", self.api))
-                )
-            except PatroniError:
-                continue
+            with suppress(PatroniError):
+                self.loop.look(self.clients)
+
+    @property
+    def clients(self) -> Clients:
+        config = self.psql.config(self.folder) | {
+            "restapi": {"listen": f"*:{self.url.rpartition(':')[2]}", "authentication": {"username": "patroni", "password": "x"}}
+        }
+        return Clients(cast("Kube", cast("Any", self.api)), config, self.folder)
 
     @property
     def closed(self) -> bool:
@@ -84,8 +86,8 @@ class Member:
 
 def wait_for_answers(monkeypatch: pytest.MonkeyPatch, seconds: float) -> None:
     """Short where nobody will answer. Long where somebody does, however busy the machine is."""
-    monkeypatch.setattr(fence_watch, "QUICK_SECONDS", seconds)
-    monkeypatch.setattr(fence_watch, "ANSWER_SECONDS", seconds)
+    monkeypatch.setattr(inputs, "QUICK_SECONDS", seconds)
+    monkeypatch.setattr(inputs, "ANSWER_SECONDS", seconds)
 
 
 @pytest.fixture
@@ -121,7 +123,7 @@ def test_stopped_alone_it_is_killed_first_and_its_clients_are_turned_out_before_
 def test_one_that_was_killed_in_time_costs_nobody_a_connection(member: Member, monkeypatch: pytest.MonkeyPatch):
     with stopped(member):
         member.look(15)
-        member.renew()  # again.py
+        member.renew()  # takeover.py
         member.look(5)
     wait_for_answers(monkeypatch, 5)
     member.renew()
@@ -196,23 +198,56 @@ def test_where_a_human_has_paused_patroni_a_lock_that_ends_is_nothing(member: Me
         assert member.closed
 
 
-def test_a_server_that_hangs_is_not_taken_for_a_patroni_that_hangs(member: Member):
+def test_a_server_that_hangs_is_not_taken_for_a_patroni_that_hangs(member: Member, monkeypatch: pytest.MonkeyPatch):
     """Patroni asks its server before it answers /health, and no server before it answers /liveness."""
 
-    class Slow(Patroni):
-        def health(self, seconds: float = 10) -> Any:
-            raise PatroniSilent("GET /health: TimeoutError")
+    def late(*_: object) -> None:
+        raise PatroniSilent("GET /health: TimeoutError")
 
-        def is_silent(self, seconds: float = 1) -> bool:
-            return False
-
+    monkeypatch.setattr(Patroni, "health", late)
+    monkeypatch.setattr(Patroni, "is_silent", lambda *_: False)
     for _ in range(100):
         member.now += 0.5
         with pytest.raises(PatroniSilent):
-            member.watch.look(CONFIG, Slow(member.url, "", ""), Psql(str(member.psql.bin_dir), "", "postgres"), cast("Kube", cast("Any", member.api)))
+            member.loop.look(member.clients)
     assert not member.is_to_be_killed
 
 
+@pytest.mark.parametrize("mark", [HELD, ENDING])
+def test_one_that_a_hook_holds_is_not_killed(member: Member, mark: str):
+    (member.folder / mark).touch()
+    with stopped(member):
+        member.look(15)
+    assert not member.is_to_be_killed
+
+
+def test_a_server_that_does_not_answer_keeps_no_patroni_from_being_killed(member: Member):
+    member.psql.answer("pg_is_in_recovery", error="psql: error: no such server")
+    member.renew("postgres-1")
+    with stopped(member):
+        for _ in range(45):
+            with pytest.raises(SqlError):
+                member.look()
+    assert (member.is_to_be_killed, member.closed) == (True, False)
+
+
+@pytest.mark.parametrize("answer", [200, 503])
+def test_a_server_that_dies_wakes_patroni_with_a_patch_that_changes_nothing(member: Member, monkeypatch: pytest.MonkeyPatch, answer: int):
+    wait_for_answers(monkeypatch, 5)
+    member.fake.answers["PATCH /config"] = (answer, "")
+    member.fake.role("primary", "unknown")
+    member.look(2)
+    assert [(what, list(body.values())) for what, body in member.fake.changes()] == [("PATCH /config", [None])]
+
+
+def test_a_primary_that_restarts_in_place_is_looked_at_again_at_once(member: Member, monkeypatch: pytest.MonkeyPatch):
+    """Its file is closed until the API server has said that the lock is still its own."""
+    wait_for_answers(monkeypatch, 5)
+    member.fake.role("primary", "restarting")
+    assert (member.loop.look(member.clients), member.closed) == (AT_ONCE, True)
+    assert (member.loop.look(member.clients), member.closed) == (ServerLoop.INTERVAL, False)
+
+
 def test_patronis_timing_is_that_of_its_file():
-    assert timing_of(CONFIG) == timing_of({}) == Timing(3.0, 5.0)
-    assert timing_of({"bootstrap": {"dcs": {"loop_wait": 10, "retry_timeout": 10}}}) == Timing(10.0, 10.0)
+    assert Timing.read({}) == Timing(3.0, 5.0, 20.0)
+    assert Timing.read({"bootstrap": {"dcs": {"loop_wait": 10, "retry_timeout": 10, "ttl": 30}}}) == Timing(10.0, 10.0, 30.0)

@@ -1,1 +1,0 @@
-"""Keeps clients away from a server that must not answer them, and sees to a Patroni that stands still."""
