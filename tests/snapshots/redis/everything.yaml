@@ -378,7 +378,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: redis
-        sos-constructs/agent-digest: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+        sos-constructs/agent-digest: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
         sos-constructs/restart-checksum: 21e54e6189044256d8fda9fee65b6c0b99abfbdf6b863842d46dc03d3097f03d
       labels:
         app.kubernetes.io/instance: redis
@@ -542,7 +542,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+              value: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -658,7 +658,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+              value: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -726,7 +726,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: redis-agent-ebd3e24450
+            name: redis-agent-4d4a15a673
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -340,7 +340,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: redis
-        sos-constructs/agent-digest: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+        sos-constructs/agent-digest: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
         sos-constructs/restart-checksum: 0bdc2085ccee27a5149b2630c5f04567fb0d19df414dffdfc700dae63e9e8308
       labels:
         app.kubernetes.io/instance: redis-pubsub
@@ -504,7 +504,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+              value: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CONFIG_DIR
@@ -615,7 +615,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:ebd3e24450aa5a93abbf4feb538c402cf926faef4ee3fc36da2482857edb2cc5
+              value: sha256:4d4a15a6730511d10b772ec6589430ece2e43a490e27c1d801e1471e1820635a
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CONFIG_DIR
@@ -675,7 +675,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: redis-pubsub-agent-ebd3e24450
+            name: redis-pubsub-agent-4d4a15a673
           name: agent-archive
         - configMap:
             defaultMode: 292
