@@ -24,15 +24,15 @@ ROOT = Path(__file__).resolve().parent.parent
 RESULTS = ROOT / "build" / "chaos"
 sys.path.insert(0, str(ROOT))
 
-from sos_constructs import Backup, FastFailover  # noqa: E402  # first: it chooses the Node that jsii runs on
+from sos_constructs import OFFICIAL, SPILO, Backup, FastFailover  # noqa: E402  # first: it chooses the Node that jsii runs on
 
 import attrs  # noqa: E402
 
-from tests.chaos import archive, evidence, faults, report, rounds  # noqa: E402  # the repository is no installed package
+from tests.chaos import archive, clocks, evidence, faults, report, rounds  # noqa: E402  # the repository is no installed package
 from tests.chaos.access import Addresses, environment  # noqa: E402
 from tests.chaos.history import Write  # noqa: E402
 from tests.chaos.onlooker import Onlooker  # noqa: E402
-from tests.cluster import breakable, chart, deploy, kube  # noqa: E402
+from tests.cluster import breakable, chart, deploy, kube, small_volumes  # noqa: E402
 from tests.cluster import faults as drills  # noqa: E402
 from tests.cluster.archived import login, pods_store  # noqa: E402
 from tests.cluster.breakable import Breakable  # noqa: E402
@@ -47,6 +47,9 @@ VARIANTS: dict[str, dict[str, Any]] = {
     "control": {"synchronous_mode": "off"},
 }
 """What HaPostgres is given besides the reference app's options; ``archived`` also gets a ``backup``, whose store misbehaves."""
+IMAGES = {"spilo": SPILO, "official": OFFICIAL}
+VOLUME_MIB = 8192
+"""Of each member: a file system of its own, which a fault can fill."""
 UNPLAYED_AT_MOST = 5
 """Rounds in a row that could not begin: each has waited for minutes already."""
 
@@ -66,15 +69,17 @@ def main() -> int:
 
 def _play(arguments: argparse.Namespace, variant: str, tool: Breakable, store: ObjectStore | None) -> int:
     """Deploy the variant, play its rounds, and print the table."""
-    manifests = chart.reference(**VARIANTS[variant])
+    options = {**VARIANTS[variant], "image": IMAGES[arguments.image]}
+    manifests = chart.reference(**options)
     code = hashlib.sha256(kube.documents(manifests).encode()).hexdigest()[:12]
     if store:  # after that: its port is another one in each run
         bucket = archive.bucket(store)
-        manifests = [login(bucket.credentials, chart.NAMESPACE), *chart.reference(**VARIANTS[variant], backup=Backup(store=bucket, rpo=timedelta(seconds=5)))]
+        manifests = [login(bucket.credentials, chart.NAMESPACE), *chart.reference(**options, backup=Backup(store=bucket, rpo=timedelta(seconds=5)))]
+    manifests = clocks.settable(manifests)
     file = arguments.results / f"{variant}.jsonl"
     possible = {"control": faults.LOSING, "fast": (*faults.ALL, *faults.FAST)}.get(variant, faults.ALL)
     kinds = tuple(fault for fault in possible if re.search(arguments.only, fault.name))
-    installation = attrs.evolve(deploy.installed(), sync_state="async" if arguments.control else "quorum")
+    installation = attrs.evolve(deploy.installed(), image=options["image"], sync_state="async" if arguments.control else "quorum")
     if arguments.reuse:
         kube.apply(manifests)  # the records are kept under the code of this chart
         drills.wait_rollout(installation)
@@ -101,7 +106,8 @@ def _play(arguments: argparse.Namespace, variant: str, tool: Breakable, store: O
     text = f"{report.table(records)}\n\n{note(records)}"
     print(f"\n{text}", flush=True)
     if arguments.publish:
-        bench.publish("chaos" if variant == "reference" else f"chaos-{variant}", shlex.join(["python", "tools/chaos.py", *sys.argv[1:]]), text)
+        section = "-".join(["chaos", *(name for name in (variant, arguments.image) if name not in ("reference", "spilo"))])
+        bench.publish(section, shlex.join(["python", "tools/chaos.py", *sys.argv[1:]]), text)
     mine = [record for record in records if arguments.seed <= record["seed"] < arguments.seed + arguments.rounds]
     if arguments.control:
         return int(not any(record["lost"] for record in mine))
@@ -111,7 +117,7 @@ def _play(arguments: argparse.Namespace, variant: str, tool: Breakable, store: O
 def fresh(tool: Breakable, manifests: list[dict[str, Any]]) -> None:
     """Our own deployment, in place of one that an earlier run left."""
     deploy.remove(chart.NAMESPACE, tool, by_force=True)  # on a cluster made to be broken
-    tool.recycle_volumes()
+    small_volumes.reserve(chart.NAMESPACE, tool, VOLUME_MIB)
     deploy.create_namespace(chart.NAMESPACE)
     deploy.generate_secrets()
     kube.apply(manifests)
@@ -174,6 +180,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument("--budget", type=float, default=60, help="seconds within which all must have recovered (default: %(default)s)")
     parser.add_argument("--tolerate", default="", help="kinds of violations that do not make a round red, with commas: stale,phantom")
     parser.add_argument("--variant", default="reference", choices=[name for name in VARIANTS if name != "control"], help="options of HaPostgres")
+    parser.add_argument("--image", default="spilo", choices=IMAGES, help="of the members (default: %(default)s)")
     parser.add_argument("--control", action="store_true", help="asynchronous replication: rows must be lost, or the checker is blind")
     parser.add_argument("--results", type=Path, default=RESULTS, help="folder of records and logs (default: build/chaos)")
     parser.add_argument("--publish", action="store_true", help="write the table into docs/explanation/benchmarks.md")

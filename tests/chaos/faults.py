@@ -163,6 +163,17 @@ def busy(scene: Scene) -> None:
     scene.hold(scene.seconds(15, 40))
 
 
+def clock_jumps(scene: Scene, role: str) -> None:
+    """By more than the life of the lock, forward or back; and the other way in the end."""
+    scene.set_clock(scene.hit(role), scene.random.choice([-1, 1]) * scene.random.randint(30, 120))
+    scene.hold(scene.seconds(10, 30))
+
+
+def disk_fills(scene: Scene, role: str) -> None:
+    scene.fill_disk(scene.hit(role))
+    scene.hold(scene.seconds(10, 30))
+
+
 def rollout(scene: Scene) -> None:
     scene.target = "all"
     kube.kubectl("rollout", "restart", f"statefulset/{scene.installation.name}", "-n", scene.installation.namespace)
@@ -240,6 +251,10 @@ ALL = (
     Fault("API server slow", slow_api),
     Fault("API server throttles", throttled_api),
     Fault("processors and disk busy", busy),
+    Fault("primary's clock jumps", lambda scene: clock_jumps(scene, "primary")),
+    Fault("standby's clock jumps", lambda scene: clock_jumps(scene, "standby")),
+    Fault("primary's disk fills", lambda scene: disk_fills(scene, "primary")),
+    Fault("standby's disk fills", lambda scene: disk_fills(scene, "standby")),
     Fault("rolling restart", rollout),
     Fault("switchover", switchover),
     Fault("primary unheard, then its node crashed", unheard_then_crashed),

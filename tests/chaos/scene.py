@@ -12,9 +12,10 @@ from typing import Any
 
 import attrs
 
+from tests.chaos import clocks
 from tests.chaos.workload import Workload
 from tests.cluster import faults as drills
-from tests.cluster import kube
+from tests.cluster import kube, small_volumes
 from tests.cluster.breakable import Breakable
 from tests.cluster.installation import Installation
 
@@ -129,6 +130,17 @@ class Scene:
         pid = drills.signal_patroni(self.installation, pod, SIGSTOP)
         wake = f"import os; os.kill({pid}, {int(SIGCONT)})"
         self.undo.callback(lambda: self.installation.try_exec(pod, "python3", "-c", wake, container="postgres"))
+
+    def set_clock(self, pod: str, seconds: int) -> None:
+        """A pod's wall clock jumps by so many seconds, and back at the end."""
+        self.undo.callback(lambda: kube.poll("the true time", lambda: clocks.set_clock(self.installation, pod, 0), UNDO_SECONDS))
+        clocks.set_clock(self.installation, pod, seconds)
+
+    def fill_disk(self, pod: str) -> None:
+        """A pod's volume has no free block, until the end."""
+        folder = small_volumes.folder_of(self.installation.namespace, pod)
+        self.undo.callback(small_volumes.make_room, folder)
+        small_volumes.fill(folder)
 
     def kill_hook(self, pod: str, word: str, delay: float) -> None:
         """The next process in the pod's database container that has this word among its arguments, so many seconds after its start."""

@@ -16,7 +16,7 @@ import pytest
 from tests.chaos.faults import ALL, FAST, Fault
 from tests.chaos.scene import Scene, flow_control
 from tests.cluster import faults as drills
-from tests.cluster import kube
+from tests.cluster import kube, small_volumes
 
 EVERY = (*ALL, *FAST)
 
@@ -66,6 +66,9 @@ def no_cluster(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, ...]]:
     said: list[tuple[str, ...]] = []
     monkeypatch.setattr(time, "sleep", lambda _seconds: None)
     monkeypatch.setattr(kube, "kubectl", lambda *arguments, **_options: said.append(arguments))
+    monkeypatch.setattr(small_volumes, "folder_of", lambda _namespace, pod: pod)
+    for name in ("fill", "make_room"):
+        monkeypatch.setattr(small_volumes, name, lambda pod, name=name: said.append((name, pod)))
     monkeypatch.setattr(drills, "wait_rollout", lambda _installation: None)
 
     def begin(command: list[str], **_options: object) -> SimpleNamespace:
@@ -145,6 +148,16 @@ def test_a_stopped_patroni_goes_on_and_a_throttle_is_taken_away_whatever_happens
         raise ZeroDivisionError
     assert [said[:2] for said in no_cluster] == [("delete", "FlowSchema"), ("delete", "PriorityLevelConfiguration")]
     assert f"os.kill(77, {int(signal.SIGCONT)})" in cast("Any", made.installation).executed[-1]
+
+
+def test_a_clock_is_set_right_and_a_disk_has_room_whatever_happens(no_cluster: list[tuple[str, ...]]):
+    made = scene(3, Tool())
+    with contextlib.suppress(ZeroDivisionError), made.undo:
+        made.set_clock("postgres-0", -60)
+        made.fill_disk("postgres-0")
+        raise ZeroDivisionError
+    assert no_cluster == [("fill", "postgres-0"), ("make_room", "postgres-0")]
+    assert cast("Any", made.installation).executed[-1] == "0"
 
 
 def test_only_this_namespace_is_throttled():

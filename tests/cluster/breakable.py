@@ -70,11 +70,14 @@ class Breakable:
         return count
 
     def recycle_volumes(self) -> int:
-        """Empty the released volumes and offer them again; the cluster's own storage class keeps (`Retain`) what was written."""
-        released = [volume for volume in kube.items("persistentvolumes") if volume["status"]["phase"] == "Released" and "local" in volume["spec"]]
+        """Empty the volumes that were released, or reserved in vain, and offer them again. The cluster's storage class keeps (`Retain`) what was written."""
+        unbound = [volume for volume in kube.items("persistentvolumes") if volume["status"]["phase"] in ("Released", "Available")]
+        released = [volume for volume in unbound if volume["spec"].keys() >= {"local", "claimRef"}]
         for volume in released:
             folder = Path(volume["spec"]["local"]["path"])
             assert folder.is_relative_to(self.home / "data"), f"{folder} is not a volume of this cluster"
+            if folder.is_mount():  # a small volume; a process that is just ending may still have a file open
+                subprocess.run(["umount", "--lazy", folder], check=True, timeout=120)
             subprocess.run(["rm", "-rf", "--", *folder.iterdir()], check=True, timeout=120)  # another run of these tests may do the same
             forget = json.dumps([{"op": "remove", "path": "/spec/claimRef"}])
             kube.kubectl("patch", "persistentvolume", volume["metadata"]["name"], "--type=json", "-p", forget)
