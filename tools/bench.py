@@ -218,9 +218,10 @@ def publish(section: str, command: str, text: str) -> None:
     machine = f"{os.cpu_count()} cores, {platform.system()} {platform.machine()}, Python {platform.python_version()}"
     body = f"<!-- {section} -->\n`{command}` ({machine})\n\n{text}\n<!-- /{section} -->"
     pattern = re.compile(rf"<!-- {section} -->.*<!-- /{section} -->", re.DOTALL)
-    page = pattern.sub(lambda _: body, page) if pattern.search(page) else f"{page.rstrip()}\n\n## {TITLES[section]}\n\n{body}\n"
+    title = TITLES.get(section, section)
+    page = pattern.sub(lambda _: body, page) if pattern.search(page) else f"{page.rstrip()}\n\n## {title}\n\n{body}\n"
     PAGE.write_text(page, encoding="utf-8")
-    print(f"\n{TITLES[section]}\n\n{text}", flush=True)
+    print(f"\n{title}\n\n{text}", flush=True)
 
 
 TITLES = {
@@ -229,11 +230,13 @@ TITLES = {
     "sosctl": "Command line",
     "cluster": "Faults",
     "chaos": "Chaos",
+    "chaos-official": "Chaos, official image",
     "chaos-strict": "Chaos, strict",
     "chaos-fast": "Chaos, fast failover",
     "chaos-archived": "Chaos, with a store that fails",
     "chaos-control": "Chaos, control without synchronous replication",
     "worth": "What the agent adds to Patroni",
+    "idle": "An idle agent",
     "endpoints": "Labels or an EndpointSlice",
     "redis": "Faults of Redis",
     "backup": "Cost of backups",
@@ -250,6 +253,7 @@ def main() -> None:
     parser.add_argument("--sosctl", action="store_true", help="measure sosctl, and nothing else")
     parser.add_argument("--redis", action="store_true", help="break an HaRedis on the current breakable cluster, and measure nothing else")
     parser.add_argument("--worth", action="store_true", help="measure what the agent adds to Patroni, with and without it, and nothing else")
+    parser.add_argument("--idle", action="store_true", help="measure the idle agents of the reference app that runs on the breakable cluster")
     parser.add_argument("--backup", action="store_true", help="measure the archive, and nothing else; needs what make test-tools brings")
     parser.add_argument("--store", action="store_true", help="measure failovers with and without an archive, on the current breakable cluster")
     parser.add_argument("--endpoints", action="store_true", help="move a Service by labels and by an EndpointSlice, on the current breakable cluster")
@@ -273,6 +277,10 @@ def main() -> None:
 
         rows, note = worth_bench.measure(arguments.rounds, arguments.only)
         publish("worth", command, "\n".join([*kept_rows("worth", rows), "", note]))
+    elif arguments.idle:
+        from tools import idle_bench
+
+        publish("idle", command, idle_bench.measure())
     elif arguments.backup:
         from tools import backup_bench
 
