@@ -6,10 +6,10 @@ It reads the annotations that are there already. What they cannot say (a port's 
 from __future__ import annotations
 
 import inspect
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from enum import Enum
-from functools import cache, wraps
+from functools import cache, cached_property, wraps
 from typing import Any, TypeVar, cast
 
 from sos_constructs.core.annotations import resolved
@@ -25,7 +25,7 @@ Target = TypeVar("Target", bound=Callable[..., Any])
 def checked(target: Target) -> Target:
     """Judge arguments by their annotations before the function, or the class's ``__init__``, sees them.
 
-    Containers arrive as copies. A frozen attrs class also becomes hashable, whatever its fields hold. Annotations are resolved at the first call.
+    Containers arrive as copies. A frozen attrs class also becomes hashable, whatever its fields hold. An annotation is resolved when it is first needed.
 
     :raises InvalidOption: from the wrapped function; a ``ValueError`` with the path where a construct is made or asked.
     """
@@ -68,31 +68,63 @@ class _Shown:
 class Option:
     """One parameter.
 
-    :ivar hint: what its value must be.
-    :ivar default: what it is when it is left out. A default that is the empty text makes that a value.
-    :ivar repeated: whether it is ``*rest``, of which each value is judged by itself.
+    :ivar parameter: as the function declares it. A default that is the empty text makes that a value.
+    :ivar module: where the names in its annotation are found.
     """
 
-    __slots__ = ("default", "hint", "label", "repeated")
+    def __init__(self, label: str, parameter: inspect.Parameter, module: str) -> None:
+        self.label, self.parameter, self.module = label, parameter, module
+        self._repeated = parameter.kind is parameter.VAR_POSITIONAL  # each value of ``*rest`` is judged by itself
+        self._example = parameter.default if isinstance(parameter.default, str) else None
 
-    def __init__(self, label: str, hint: Any, default: object, *, repeated: bool = False) -> None:
-        self.label, self.hint, self.default, self.repeated = label, hint, default, repeated
+    @cached_property
+    def hint(self) -> Any:
+        """What its value must be. Not asked of an option that nobody gives, so that the classes in its annotation need not be loaded."""
+        annotation = self.parameter.annotation
+        return Any if self.parameter.name in ("self", "cls") or annotation in (inspect.Parameter.empty, None) else resolved(annotation, self.module)
 
-    def judged(self, value: object) -> Any:
-        """The value, or ``InvalidOption``."""
-        if self.repeated and isinstance(value, list | tuple):
+    def judged(self, value: object, label: str | None = None) -> Any:
+        """The value, or ``InvalidOption``. ``label`` is the name under which a value of ``**others`` was given."""
+        if self._repeated and isinstance(value, list | tuple):
             raise InvalidOption(self.label, value, "must be given one by one, not in a list")
-        return judged(
-            self.label,
-            value,
-            self.hint,
-            may_be_empty=isinstance(self.default, str) and not self.default,
-            example=self.default if isinstance(self.default, str) else None,
-        )
+        return judged(self.label if label is None else label, value, self.hint, may_be_empty=self._example == "", example=self._example)
 
 
-Plan = tuple[list[Option], Option | None, dict[str, Option], Option | None]
-"""Positional parameters, ``*rest``, parameters by name, ``**others``."""
+class _Plan:
+    """The parameters of one function."""
+
+    def __init__(self, function: Callable[..., Any], prefix: str) -> None:
+        parameters = inspect.signature(function).parameters
+        self.prefix = prefix
+        self.makes_construct = list(parameters)[:3] == ["self", "scope", "id"]
+        self.positional: list[Option] = []
+        self.rest: Option | None = None
+        self.named: dict[str, Option] = {}
+        self.others: Option | None = None
+        for name, parameter in parameters.items():
+            option = Option(f"{prefix}{name}", parameter, function.__module__)
+            if parameter.kind is parameter.VAR_POSITIONAL:
+                self.rest = option
+            elif parameter.kind is parameter.VAR_KEYWORD:
+                self.others = option
+            else:
+                self.named[name] = option
+                if parameter.kind is not parameter.KEYWORD_ONLY:
+                    self.positional.append(option)
+
+    def by_position(self, args: tuple[Any, ...]) -> list[Any]:
+        """The arguments, judged. What is one too many is Python's to refuse."""
+        taken = [option.judged(value) for option, value in zip(self.positional, args, strict=False)]
+        more = args[len(taken) :]
+        return [*taken, *(map(self.rest.judged, more) if self.rest else more)]
+
+    def by_name(self, name: str, value: object) -> object:
+        """One argument, judged. What stands under a name that the function does not list is judged as its ``**others``."""
+        if name in self.named:
+            return self.named[name].judged(value)
+        if self.others is None:
+            raise _misspelt(self.prefix, name, value, self.named)
+        return self.others.judged(value, name)
 
 
 def _keeping(kind: Any) -> Callable[..., None]:
@@ -118,45 +150,27 @@ def _own(value: Any) -> Any:
 
 
 def _judging(function: Callable[..., Any], *, prefix: str) -> Callable[..., Any]:
-    plan = cache(lambda: _plan(function, prefix))
-    makes_construct = list(inspect.signature(function).parameters)[:3] == ["self", "scope", "id"]
+    planned = cache(lambda: _Plan(function, prefix))
 
     @wraps(function)
     def judging(*args: Any, **kwargs: Any) -> Any:
-        positional, rest, named, others = plan()
-        for name in ("scope", "id")[len(args) - 1 :] if makes_construct else ():
-            if name not in kwargs:
-                break
-            args = (*args, kwargs.pop(name))  # the path in errors is made of them
-        first = 0 if not makes_construct else min(3, len(args))
-        before = [option.judged(value) for option, value in zip(positional, args[:first], strict=False)]
-        with _place(args, makes_construct=makes_construct):
-            options = iter(_options(positional, rest))
-            taken = [option.judged(value) if option else value for option, value in zip(options, args, strict=False)]
-            args = (*before, *taken[first:], *args[len(taken) :])
-            kwargs = {name: _judged(prefix, name, value, named, others) for name, value in kwargs.items()}
-        return function(*args, **kwargs)
+        plan = planned()
+        if plan.makes_construct:
+            for name in ("scope", "id")[len(args) - 1 :]:
+                if name not in kwargs:
+                    break
+                args = (*args, kwargs.pop(name))
+            plan.by_position(args[:3])  # first, because the path in errors is made of scope and id
+        with _place(args, makes_construct=plan.makes_construct):
+            taken = plan.by_position(args)
+            kwargs = {name: plan.by_name(name, value) for name, value in kwargs.items()}
+        return function(*taken, **kwargs)
 
     return judging
 
 
-def _judged(prefix: str, name: str, value: object, named: Mapping[str, Option], others: Option | None) -> object:
-    """What stands under a name that the function does not list is judged as its ``**others``."""
-    if name in named:
-        return named[name].judged(value)
-    if others is None:
-        raise _misspelt(prefix, name, value, named)
-    return Option(name, others.hint, others.default).judged(value)
-
-
 def _misspelt(prefix: str, name: str, value: object, known: Iterable[str]) -> InvalidOption:
     return InvalidOption(f"{prefix}{name}", value, f"is no option{did_you_mean(name, known)}")
-
-
-def _options(positional: list[Option], rest: Option | None) -> Iterator[Option | None]:
-    yield from positional
-    while True:  # what is one too many is Python's to refuse
-        yield rest
 
 
 def _place(args: tuple[Any, ...], *, makes_construct: bool) -> AbstractContextManager[None]:
@@ -164,23 +178,3 @@ def _place(args: tuple[Any, ...], *, makes_construct: bool) -> AbstractContextMa
     if makes_construct and len(args) >= 3:
         return located(args[1], args[2])
     return located_at(args[0]) if args and not makes_construct and hasattr(type(args[0]), "node") else nullcontext()
-
-
-def _plan(function: Callable[..., Any], prefix: str) -> Plan:
-    positional: list[Option] = []
-    rest: Option | None = None
-    others: Option | None = None
-    named: dict[str, Option] = {}
-    for name, parameter in inspect.signature(function).parameters.items():
-        annotation = Any if name in ("self", "cls") else parameter.annotation
-        hint = Any if annotation in (inspect.Parameter.empty, None) else resolved(annotation, function.__module__)
-        option = Option(f"{prefix}{name}", hint, parameter.default, repeated=parameter.kind is parameter.VAR_POSITIONAL)
-        if parameter.kind is parameter.VAR_POSITIONAL:
-            rest = option
-        elif parameter.kind is parameter.VAR_KEYWORD:
-            others = option
-        else:
-            named[name] = option
-            if parameter.kind is not parameter.KEYWORD_ONLY:
-                positional.append(option)
-    return positional, rest, named, others
