@@ -38,6 +38,7 @@ _LISTS = (abc.Sequence, abc.Collection, abc.Iterable, list, tuple)
 _SETS = (abc.Set, frozenset, set)
 _MAPPINGS = (abc.Mapping, dict)
 _PLAIN = {str: "text", int: "a whole number", float: "a number", bool: "True or False", type(None): "None", Path: "a path"}
+_TEXTS = (str, Annotated[str, MAY_BE_EMPTY])
 _MANY = {int: "whole numbers", float: "numbers"}
 
 
@@ -55,10 +56,10 @@ def judged(option: str, value: object, hint: Any, *, may_be_empty: bool = False,
     :param may_be_empty: whether the empty text is a value.
     :param example: what the option is when nobody sets it.
     """
-    if hint is str and type(value) is str and value.isprintable() and value.isascii() and value:
-        return value  # most options, and every row of a catalogue
+    if hint is Any or hint is object or (type(value) is str and value.isascii() and value.isprintable() and value and hint in _TEXTS):
+        return value  # most options, and most of every row of a catalogue
     try:
-        if isinstance(value, str) and value == "" and not may_be_empty and hint not in (Any, object) and not _says_empty(hint):
+        if isinstance(value, str) and value == "" and not may_be_empty and not _says_empty(hint):
             raise _Mismatch(option, value, f"must be {words(hint)}, not an empty text")
         return _judge(option, value, hint)
     except _Mismatch as error:
@@ -103,11 +104,13 @@ def words(hint: Any) -> str:
 
 
 def _judge(option: str, value: Any, hint: Any) -> Any:
-    origin = get_origin(hint) or hint
-    if hint in (Any, object, Unknown):
+    if hint is Any or hint is object or hint is Unknown:
         return value
     if isinstance(value, Enum):
         value = value.value  # else a text made with it has the name of its class
+    if isinstance(hint, type) and hint in _PLAIN:
+        return _plain(option, value, hint)
+    origin = get_origin(hint) or hint
     if origin is Annotated:
         return _annotated(option, value, hint)
     if origin in (typing.Union, types.UnionType):
@@ -118,8 +121,6 @@ def _judge(option: str, value: Any, hint: Any) -> Any:
         return _list(option, value, hint)
     if origin in _MAPPINGS:
         return _mapping(option, value, hint)
-    if hint in _PLAIN:
-        return _plain(option, value, hint)
     fits = callable(value) if origin is abc.Callable else _has_members(value, hint) if _is_protocol(hint) else isinstance(value, origin)
     if not fits:
         tip = f"; write {value.__name__}(…), not {value.__name__}" if isinstance(value, type) else ""
