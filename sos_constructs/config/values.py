@@ -194,12 +194,15 @@ class Text:
 
     def __attrs_post_init__(self) -> None:
         try:
-            re.compile(f"(?:{self.pattern})")  # as a part of others, where flags for all of it cannot stand
+            self._compiled()
         except re.error as error:
             raise InvalidOption("pattern", self.pattern, f"is no regular expression: {error}") from None
 
+    def _compiled(self) -> re.Pattern[str]:
+        return re.compile(f"(?:{self.pattern})", re.ASCII)  # as a part of others, where flags for all of it cannot stand
+
     def read(self, key: str, value: object) -> tuple[Value, str]:
-        if not isinstance(value, str) or len(value) > LONGEST or not re.fullmatch(self.pattern, value, re.ASCII):
+        if not isinstance(value, str) or len(value) > LONGEST or not self._compiled().fullmatch(value):
             _refuse(self, key, value)
         text = str.__str__(value)  # the plain text of a member of a str Enum
         return text, text
