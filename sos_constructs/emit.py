@@ -188,7 +188,8 @@ def check_size(scope: Construct, manifest: Manifest, where: Place) -> None:
 def _check_values(value: object, where: str) -> None:
     """Walk the manifest, which is :func:`copied`; ``where`` is a dotted path for the message."""
     if isinstance(value, str):
-        _check_text(value, where)
+        if fix := _misread(value):
+            raise InvalidOption(where, value, fix)
     elif value is None:
         raise InvalidOption(where, None, "must have a value: a missing one would silently drop the field; leave the key out instead")
     elif isinstance(value, dict):
@@ -197,7 +198,8 @@ def _check_values(value: object, where: str) -> None:
                 raise InvalidOption(f"{where} key", key, "must be a string")
             if key == "__proto__" or key.startswith("$jsii."):
                 raise InvalidOption(f"{where} key", key, "is a word that jsii keeps for itself; use another")
-            _check_text(key, f"{where} key")
+            if fix := _misread(key):
+                raise InvalidOption(f"{where} key", key, fix)
             _check_values(item, f"{where}.{key}" if where else key)
     elif isinstance(value, list):
         for index, item in enumerate(value):
@@ -212,12 +214,13 @@ def _check_values(value: object, where: str) -> None:
         raise InvalidOption(where, value, f"has type {type(value).__name__}; use dict, list, str, int, float or bool")
 
 
-def _check_text(text: str, where: str) -> None:
+@functools.lru_cache(maxsize=4096)
+def _misread(text: str) -> str | None:
+    """Why a reader of YAML would not get the text back, if so. Remembered, because manifests have nearly all of their words in common."""
     if _BARE_SCALAR.fullmatch(text):
-        raise InvalidOption(
-            where, text, "is text that YAML readers would take for a number or a merge key; write it another way (a decimal number, or with a suffix)"
-        )
+        return "is text that YAML readers would take for a number or a merge key; write it another way (a decimal number, or with a suffix)"
     if found := _BARE_CHARACTER.search(text):
-        raise InvalidOption(where, text, f"contains U+{ord(found[0]):04X}, which YAML readers refuse, drop or take for a line break; remove the character")
+        return f"contains U+{ord(found[0]):04X}, which YAML readers refuse, drop or take for a line break; remove the character"
     if "\n" in text and _BARE_INDENT.match(text):
-        raise InvalidOption(where, text, "has several lines and begins with a tab or a blank line, which YAML readers take for indentation; begin with text")
+        return "has several lines and begins with a tab or a blank line, which YAML readers take for indentation; begin with text"
+    return None

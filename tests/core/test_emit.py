@@ -297,11 +297,7 @@ tricky = st.one_of(st.lists(st.sampled_from([*WORDS, *MARKS]), max_size=8).map("
 
 
 def accepted(text: str) -> bool:
-    try:
-        module._check_text(text, "here")
-    except ValueError:
-        return False
-    return True
+    return module._misread(text) is None
 
 
 def pyyaml_cannot(text: str) -> bool:
