@@ -19,14 +19,18 @@ def check_members(server: Construct, selector: Mapping[str, str], namespace: str
 
 
 def _problems(nodes: Sequence[IConstruct]) -> Iterator[str]:
-    servers = [(node.node.path, *_SERVERS[reference(node)]) for node in nodes if reference(node) in _SERVERS]
+    servers: dict[str, list[tuple[str, Mapping[str, str]]]] = {}
+    for node in nodes:
+        if reference(node) in _SERVERS:
+            selector, namespace = _SERVERS[reference(node)]
+            servers.setdefault(namespace, []).append((node.node.path, selector))
     for node in nodes:
         if not isinstance(node, cdk8s.ApiObject) or (kind := kind_of(node)) not in TEMPLATES:
             continue
         manifest = written(node)
         labels = mapping_at(manifest, (*TEMPLATES[kind][:-1], "metadata", "labels"))
-        for server, selector, namespace in servers:
-            if selector.items() <= labels.items() and namespace_of(manifest) == namespace and not node.node.path.startswith(f"{server}/"):
+        for server, selector in servers.get(namespace_of(manifest), ()):
+            if selector.items() <= labels.items() and not node.node.path.startswith(f"{server}/"):
                 same = " and ".join(f"{name}={value}" for name, value in selector.items())
                 yield f"{node.node.path}: its pods have the labels {same}, by which {server} finds its own members; give them another app.kubernetes.io/name"
 
