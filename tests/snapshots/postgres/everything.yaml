@@ -738,7 +738,7 @@ spec:
       annotations:
         sidecar.istio.io/inject: "false"
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+        sos-constructs/agent-digest: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
         sos-constructs/restart-checksum: 8e9c3563eca3126bde4a0b69dd9a1d6e425dcb62928656f3203d9f2d3d49c524
       labels:
         team: sos
@@ -955,7 +955,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1194,7 +1194,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1276,7 +1276,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: orders-agent-f0b46b34ea
+            name: orders-agent-f1f803448d
           name: agent-archive
         - configMap:
             defaultMode: 292
@@ -2840,7 +2840,7 @@ spec:
       annotations:
         sidecar.istio.io/inject: "false"
         kubectl.kubernetes.io/default-container: primary
-        sos-constructs/agent-digest: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+        sos-constructs/agent-digest: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
         sos-constructs/restart-checksum: 39ba8fd3ca8dc84c1f1825f96980b2da89eb93a6f3882a81022205c0c401f670
       labels:
         team: sos
@@ -2946,7 +2946,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+              value: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
             - name: SOS_CONFIG_DIR
               value: /etc/sos/pooler
             - name: SOS_CREDENTIALS_DIR
@@ -3055,7 +3055,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+              value: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
             - name: SOS_CONFIG_DIR
               value: /etc/sos/pooler
             - name: SOS_CREDENTIALS_DIR
@@ -3128,7 +3128,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: orders-pooler-agent-1e4262cb26
+            name: orders-pooler-agent-820b08c287
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -593,7 +593,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+        sos-constructs/agent-digest: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -796,7 +796,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -920,7 +920,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -993,7 +993,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-f0b46b34ea
+            name: postgres-agent-f1f803448d
           name: agent-archive
         - configMap:
             defaultMode: 292
@@ -2091,7 +2091,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: primary
-        sos-constructs/agent-digest: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+        sos-constructs/agent-digest: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
         sos-constructs/restart-checksum: de667686b5463654a9b9ca74c03fa8a869c2386095c80110c340e9993e2a716a
       labels:
         app.kubernetes.io/instance: postgres
@@ -2247,7 +2247,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+              value: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
             - name: SOS_CONFIG_DIR
               value: /etc/sos/pooler
             - name: SOS_CREDENTIALS_DIR
@@ -2353,7 +2353,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:1e4262cb2643577ac50e32a5cf7f33b57559e37122118aa7d9d2c5c3f78b7b4b
+              value: sha256:820b08c287b3ebb3624d728376f22dde13cde070f9bbd6652966f1e2cc35cdd2
             - name: SOS_CONFIG_DIR
               value: /etc/sos/pooler
             - name: SOS_CREDENTIALS_DIR
@@ -2417,7 +2417,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-pooler-agent-1e4262cb26
+            name: postgres-pooler-agent-820b08c287
           name: agent-archive
         - configMap:
             defaultMode: 292

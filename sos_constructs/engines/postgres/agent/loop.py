@@ -104,8 +104,8 @@ class ClusterLoop:
     This costs no request until something is wrong or a lock is about to expire.
     """
 
-    INTERVAL = 0.25
-    """Seconds between two looks while nothing is brought: a lock expires without any event."""
+    INTERVAL, RESTING = 0.25, 1.0
+    """Seconds between two looks while nothing is brought: near the end of the lock, which comes without any event, and otherwise."""
     API_SECONDS = 2.0
 
     def __init__(self, known: Known) -> None:
@@ -116,4 +116,6 @@ class ClusterLoop:
         kube = clients.kube.within(self.API_SECONDS)
         if self._loop.run(replace(clients, kube=kube)):
             self._known.saw_pods(kube.pods(selector(clients.config)))  # the watch brings no deletion, and may be late
-        return self.INTERVAL
+            return self.INTERVAL
+        lock = self._known.lock.seen()
+        return self.RESTING if lock.ttl - lock.age > expiry.EARLY + self.RESTING else self.INTERVAL

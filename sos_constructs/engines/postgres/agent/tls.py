@@ -10,6 +10,7 @@ from __future__ import annotations
 import ssl
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from sos_constructs.runtime.certificate_path import CA, CERTIFICATE, KEY
@@ -79,12 +80,15 @@ class RestApi:
 
     def own_context(self) -> ssl.SSLContext | None:
         """For calls to this pod's own Patroni over the loopback device, where nobody else is: also while it serves a certificate of another CA."""
-        if self.scheme == "http":
-            return None
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname = False
-        context.verify_mode = ssl.CERT_NONE
-        return context
+        return None if self.scheme == "http" else _unverified()
+
+
+@cache  # it is needed twice a second
+def _unverified() -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    return context
 
 
 def rest_api(patroni: Mapping[str, Any]) -> RestApi:

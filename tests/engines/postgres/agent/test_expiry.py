@@ -78,6 +78,16 @@ def test_a_lock_that_has_ended_is_touched_by_one_of_them(scene: Scene):
     assert {key: value for key, value in scene.world.lock.items() if key in before} == before, "nothing that Patroni reads"
 
 
+def test_the_loop_rests_until_the_end_of_the_lock_is_near(scene: Scene):
+    api: Any = scene.world.api
+    end, looks = scene.world.now + TTL, list[float]()
+    while scene.world.now < end:
+        looks.append(end - scene.world.now)
+        scene.world.now += scene.loops[0].look(Clients(api, CONFIG, scene.world.folder))
+    assert sum(left <= EARLY for left in looks) == EARLY / INTERVAL
+    assert sum(left > EARLY for left in looks) < TTL
+
+
 def test_a_lock_that_nobody_takes_is_touched_a_few_times(scene: Scene):
     scene.run(TTL + 60)
     assert scene.touches == TOUCHES

@@ -894,7 +894,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+        sos-constructs/agent-digest: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
         sos-constructs/restart-checksum: 5cf1950a2f8b4a9d9104187886f04737a637b50ed0656527d49e645f456b791e
       labels:
         app.kubernetes.io/instance: shop
@@ -1097,7 +1097,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1221,7 +1221,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f0b46b34ea5db445d8d1b213ebe8171b12df2adfb987d1d64ff773e13395f675
+              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1294,7 +1294,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: shop-agent-f0b46b34ea
+            name: shop-agent-f1f803448d
           name: agent-archive
         - configMap:
             defaultMode: 292
