@@ -580,7 +580,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:d2a4f3d0cf019e715aba1c7e17c401aad14c662fb7f1813b1195cd7fb24bd149
+        sos-constructs/agent-digest: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -783,7 +783,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:d2a4f3d0cf019e715aba1c7e17c401aad14c662fb7f1813b1195cd7fb24bd149
+              value: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -907,7 +907,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:d2a4f3d0cf019e715aba1c7e17c401aad14c662fb7f1813b1195cd7fb24bd149
+              value: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -983,7 +983,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-d2a4f3d0cf
+            name: postgres-agent-7bf4414962
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -493,7 +493,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
         sos-constructs/restart-checksum: 854200419ad5eed70a84a2c1fbbb12747e597285b78124b21fb2e7e635b37e44
       labels:
         app.kubernetes.io/instance: postgres
@@ -696,7 +696,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -820,7 +820,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -893,7 +893,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-f1f803448d
+            name: postgres-agent-7ae3aca081
           name: agent-archive
         - configMap:
             defaultMode: 292

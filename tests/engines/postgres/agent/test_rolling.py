@@ -27,9 +27,16 @@ PRIMARY, STANDBY = Status("primary", running=True, streaming=False), Status("rep
 
 
 def pods(**states: str) -> list[Seen]:
-    """`pg_0="old"`, `pg_1="new unready"`, `pg_2="new going"`, `pg_1="new silent"`: its agent has reported nothing."""
+    """`pg_0="old"`, `pg_1="new unready"`, `pg_2="new going"`; `silent`: its agent has reported nothing; `sidecar`: only another container is not ready."""
     return [
-        Seen(name.replace("_", "-"), OLD if "old" in state else NEW, ready="unready" not in state, going="going" in state, works="silent" not in state)
+        Seen(
+            name.replace("_", "-"),
+            OLD if "old" in state else NEW,
+            ready="unready" not in state and "sidecar" not in state,
+            going="going" in state,
+            works="silent" not in state,
+            database_ready="unready" not in state,
+        )
         for name, state in states.items()
     ]
 
@@ -65,6 +72,15 @@ def decide(own: str, states: dict[str, str], *, lost: tuple[str, ...] = (), foun
         ("pg-2", {"pg_0": "old silent", "pg_1": "old", "pg_2": "old"}, "pg-0"),
         ("pg-2", {"pg_0": "old silent", "pg_1": "old silent", "pg_2": "old silent"}, "pg-1"),
         ("pg-2", {"pg_0": "new", "pg_1": "new", "pg_2": "new silent"}, None),
+        # a first installation whose exporter never started is corrected; a new template with such a fault stops at the first standby
+        ("pg-2", {"pg_0": "old sidecar", "pg_1": "old sidecar", "pg_2": "old sidecar"}, "pg-1"),
+        ("pg-2", {"pg_0": "old sidecar", "pg_1": "old sidecar going", "pg_2": "old sidecar"}, ""),
+        ("pg-2", {"pg_0": "old sidecar", "pg_1": "new unready", "pg_2": "old sidecar"}, ""),
+        ("pg-2", {"pg_0": "old sidecar", "pg_1": "new", "pg_2": "old sidecar"}, "pg-0"),
+        ("pg-2", {"pg_0": "new", "pg_1": "new", "pg_2": "old sidecar"}, "pg-2"),
+        ("pg-0", {"pg_0": "old sidecar"}, "pg-0"),
+        ("pg-2", {"pg_0": "old", "pg_1": "new sidecar", "pg_2": "old"}, ""),
+        ("pg-2", {"pg_0": "old sidecar", "pg_1": "old", "pg_2": "old"}, "pg-0"),
         # two members, one member
         ("pg-0", {"pg_0": "old", "pg_1": "old"}, "pg-1"),
         ("pg-0", {"pg_0": "old", "pg_1": "new"}, "pg-0"),

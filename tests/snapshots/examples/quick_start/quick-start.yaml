@@ -894,7 +894,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
         sos-constructs/restart-checksum: 5cf1950a2f8b4a9d9104187886f04737a637b50ed0656527d49e645f456b791e
       labels:
         app.kubernetes.io/instance: shop
@@ -1097,7 +1097,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1221,7 +1221,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:f1f803448dec4ec9e6f362f098ff912b51bf72e4c2329db09c5d4076aa49348d
+              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1294,7 +1294,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: shop-agent-f1f803448d
+            name: shop-agent-7ae3aca081
           name: agent-archive
         - configMap:
             defaultMode: 292

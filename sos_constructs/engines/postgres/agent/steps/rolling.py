@@ -22,7 +22,7 @@ from sos_constructs.runtime.works import has_reported
 from ..dcs import Dcs
 from ..executor.api_server import evict
 from ..member import Member
-from ..members import STANDBY_LEADER
+from ..members import STANDBY_LEADER, is_ending
 from ..patroni_api import Status
 from .standbys import Standby, lacking, standbys
 
@@ -41,14 +41,17 @@ class Pod:
     works: bool = True
     """Its agent has reported that its code works (works.py)."""
     uid: str = ""
+    database_ready: bool = False
+    """Its container ``postgres`` is ready, whatever the others do."""
 
     @classmethod
     def read(cls, item: dict[str, Any]) -> Pod:
         """Read it from the API server's object."""
-        metadata, conditions = item["metadata"], item.get("status", {}).get("conditions", [])
-        ready = any(condition["type"] == "Ready" and condition["status"] == "True" for condition in conditions)
+        metadata, status = item["metadata"], item.get("status", {})
+        ready = any(condition["type"] == "Ready" and condition["status"] == "True" for condition in status.get("conditions", []))
+        database_ready = any(each["name"] == "postgres" and each["ready"] for each in status.get("containerStatuses", []))
         works = has_reported(metadata.get("annotations", {}))
-        return cls(metadata["name"], metadata.get("labels", {}).get(REVISION, ""), ready, "deletionTimestamp" in metadata, works, metadata.get("uid", ""))
+        return cls(metadata["name"], metadata.get("labels", {}).get(REVISION, ""), ready, is_ending(metadata), works, metadata.get("uid", ""), database_ready)
 
 
 @dataclass(frozen=True)
@@ -72,6 +75,8 @@ def next_act(own: str, wanted: list[str], revision: str, pods: list[Pod], found:
     outdated = [there[name] for name in reversed(wanted) if name in there and there[name].revision != revision]
     if not outdated:
         return None
+    # Another container of the old template, such as an exporter with a wrong image, may keep every pod from being ready. Only this update can mend that.
+    serving = {pod.name for pod in there.values() if not pod.going and (pod.ready or (pod in outdated and pod.database_ready))}
     for pod in outdated:
         if pod.name != own and not pod.ready and not pod.going:
             # Since Patroni 4.1 a standby that has much to replay is not ready, but it may stream and acknowledge commits. It is replaced only
@@ -79,12 +84,12 @@ def next_act(own: str, wanted: list[str], revision: str, pods: list[Pod], found:
             rest = set(wanted) - {own, pod.name}
             if pod.name not in found or not found[pod.name].streaming:
                 return Act(pod.name, "has an old template and is not ready")
-            if all(name in there and there[name].ready and not there[name].going for name in rest) and not lacking(found, rest, mode):
+            if rest <= serving and not lacking(found, rest, mode):
                 return Act(pod.name, "has an old template and is not ready; all others stream")
     for name in wanted:
         if name not in there:
             return Act("", f"{name} has no pod")
-        if there[name].going or not there[name].ready:
+        if name not in serving:
             return Act("", f"{name} is {'being terminated' if there[name].going else 'not ready'}, with the {_which(there[name], revision)} template")
         if there[name].revision == revision and not there[name].works:
             return Act("", f"the agent of {name} has not reported yet that its code works")
