@@ -56,7 +56,7 @@ def test_show_prints_what_runs():
 
 @pytest.mark.parametrize("name", ["rules/labels", "rules.labels", "rules/labels.py", "agent/rules/labels.py"])
 def test_show_prints_one_module_as_it_is(name: str):
-    assert run("show", DIST, "--module", name) == (0, without_comments((AGENT / "services" / "labels.py").read_text()), "")
+    assert run("show", DIST, "--module", name) == (0, without_comments((AGENT / "rules" / "labels.py").read_text()), "")
 
 
 def test_a_name_that_two_modules_have_is_not_guessed():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.cluster import faults
+from tests.cluster import faults, kube
 from tests.cluster.breakable import Breakable
 from tests.cluster.client import Ledger
 from tests.cluster.faults import Fault, assert_kept, drill
@@ -25,11 +25,18 @@ def test_writes_resume_and_nothing_is_lost(installation: Installation, tool: Bre
 def test_a_patroni_that_is_killed_does_not_cost_its_server(installation: Installation, tool: Breakable | None, figure: list[str]):
     primary, lives = installation.wait_healthy(), installation.lives()
     started = installation.server_started(primary)
+    before = times_asynchronous(installation, primary)
     outcome = drill(installation, faults.PATRONI_KILLED, tool)
     figure.append(outcome.line(faults.PATRONI_KILLED.name))
     assert_kept(outcome)
     assert outcome.refused == 0
     assert (installation.primary(), installation.server_started(primary), installation.lives()) == (primary, started, lives)
+    assert times_asynchronous(installation, primary) == before, "for a moment commits waited for no standby"
+
+
+def times_asynchronous(installation: Installation, pod: str) -> int:
+    """How often the server has logged that it lost the names of its standbys."""
+    return kube.kubectl("logs", "-n", installation.namespace, pod, "-c", "postgres").count(r'parameter \"synchronous_standby_names\" removed')
 
 
 @pytest.mark.release

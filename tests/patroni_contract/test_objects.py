@@ -220,3 +220,21 @@ def test_labels_are_patronis_view_and_come_back_when_it_looks(members: Members):
     one.sees("cluster.leader and cluster.leader.name", "postgres-1")
     one.do(touch)
     assert label() is None, "it has learnt of another holder"
+
+
+def test_the_standbys_in_its_file_count_only_until_patroni_knows_the_mode(members: Members):
+    """A takeover writes them there (entry/takeover.py)."""
+    story = """
+from unittest.mock import Mock
+from patroni import global_config
+from patroni.postgresql.config import ConfigHandler
+handler = Mock(_server_parameters={"synchronous_standby_names": "running"}, CMDLINE_OPTIONS=ConfigHandler.CMDLINE_OPTIONS)
+handler._postgresql.major_version = 150000
+def names(**parameters):
+    return ConfigHandler.get_server_parameters(handler, {"listen": "*:5432", "parameters": parameters}).get("synchronous_standby_names")
+"""
+    patroni = members.join("postgres-0")
+    patroni.do(f"exec({story!r}, globals())")
+    assert patroni.do("[names(), names(synchronous_standby_names='file')]") == [None, "file"]
+    patroni.do("global_config.update(None, {'synchronous_mode': 'quorum'})")
+    assert patroni.do("[names(), names(synchronous_standby_names='file')]") == ["running", "running"]

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from sos_constructs.engines.postgres.agent import inputs
 from sos_constructs.engines.postgres.agent import psql as agent_psql
+from sos_constructs.engines.postgres.agent.entry import takeover
 from sos_constructs.engines.postgres.agent.executor import pg_hba as fence
 from sos_constructs.engines.postgres.agent.failover import cut as fast_cut
 from sos_constructs.engines.postgres.agent.hooks import closing, handover
@@ -165,6 +166,7 @@ def test_nothing_of_the_superuser_runs_the_owners_code(hostile: Cluster):
     for sql in (fence.RELOAD, fence.END, inputs.NEWEST_TIMELINE, fence.STANDBY, closing.TURN_OUT, fast_cut.PATH, fast_cut.RECEIVERS, fast_cut.SOURCE):
         psql.query(sql)
     psql.query(standby.LAST)
+    psql.query(takeover.SYNCHRONOUS)
     psql.query(standby.END)
     fast_cut.promoted(psql)
     fast_cut.receives(psql, 1.0)

@@ -27,7 +27,7 @@ from tools.agent_code import packed, unpacked
 LIMIT = 256 * 1024 // 2
 """Half of what all annotations of an object may have (apimachinery, pkg/api/validation/objectmeta.go, TotalAnnotationSizeLimitB)."""
 CODES = {code.archive: code for code in (BACKUP, MEMBER, MEMBER_WITH_FAILOVER, POOLER)}
-ONLY_FAST = {"agent/failover/cut.py", "agent/failover/fast.py", "agent/failover/rounds.py"}
+ONLY_FAST = {"agent/failover/cut.py", "agent/failover/fast.py", "agent/failover/rounds.py", "agent/failover/surroundings.py"}
 
 
 def test_none_carries_what_its_pods_do_not_run():

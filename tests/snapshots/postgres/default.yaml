@@ -575,7 +575,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+        sos-constructs/agent-digest: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -778,7 +778,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -902,7 +902,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -975,7 +975,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-7ae3aca081
+            name: postgres-agent-1159048b05
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -738,7 +738,7 @@ spec:
       annotations:
         sidecar.istio.io/inject: "false"
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+        sos-constructs/agent-digest: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
         sos-constructs/restart-checksum: 8e9c3563eca3126bde4a0b69dd9a1d6e425dcb62928656f3203d9f2d3d49c524
       labels:
         team: sos
@@ -955,7 +955,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1194,7 +1194,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1276,7 +1276,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: orders-agent-7ae3aca081
+            name: orders-agent-1159048b05
           name: agent-archive
         - configMap:
             defaultMode: 292

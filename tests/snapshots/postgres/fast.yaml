@@ -580,7 +580,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
+        sos-constructs/agent-digest: sha256:90789156370b11080e26eebc16849aaa412ee5df70e4b52ff5e187f683be1c5c
         sos-constructs/restart-checksum: c0b5408ddfef03b1b9e2629a829fbf5482c91a4fb3b0b5e8a09931f85bbc433b
       labels:
         app.kubernetes.io/instance: postgres
@@ -783,7 +783,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
+              value: sha256:90789156370b11080e26eebc16849aaa412ee5df70e4b52ff5e187f683be1c5c
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -907,7 +907,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7bf4414962d1918f2e5dcc4b80f2c47f3109895154ee8b20e2975ca36510fa17
+              value: sha256:90789156370b11080e26eebc16849aaa412ee5df70e4b52ff5e187f683be1c5c
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -983,7 +983,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-7bf4414962
+            name: postgres-agent-9078915637
           name: agent-archive
         - configMap:
             defaultMode: 292

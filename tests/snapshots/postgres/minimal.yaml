@@ -493,7 +493,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+        sos-constructs/agent-digest: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
         sos-constructs/restart-checksum: 854200419ad5eed70a84a2c1fbbb12747e597285b78124b21fb2e7e635b37e44
       labels:
         app.kubernetes.io/instance: postgres
@@ -696,7 +696,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -820,7 +820,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -893,7 +893,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: postgres-agent-7ae3aca081
+            name: postgres-agent-1159048b05
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
+from unittest.mock import Mock
 
 from sos_constructs.engines.postgres.agent import scram
 from sos_constructs.engines.postgres.agent.member import Member
-from sos_constructs.engines.postgres.agent.patroni_api import PatroniError, Status
+from sos_constructs.engines.postgres.agent.patroni_api import Patroni, PatroniError, Status
 from sos_constructs.engines.postgres.agent.psql import SqlError
 from sos_constructs.engines.postgres.agent.steps.configuration import reconcile_databases, reconcile_member, reconcile_store, wait_until_made
 from sos_constructs.engines.postgres.agent.steps.patroni_file import rendered_passwords
@@ -84,6 +85,20 @@ def test_a_reload_that_failed_is_tried_again(change: str, pod: Pod):
     reconcile_member(pod.member, PRIMARY)
     reconcile_member(pod.member, PRIMARY)
     assert pod.patroni.changes() == [("POST /reload", None)] * 2
+
+
+def test_what_a_takeover_has_added_is_removed_only_when_the_new_patroni_answers(pod: Pod):
+    rendered = pod.member.patroni_file.read_text()
+    config = json.loads(rendered)
+    config["postgresql"]["parameters"]["synchronous_standby_names"] = "ANY 1 (a)"
+    pod.member.patroni_file.write_text(json.dumps(config))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Patroni, "call", Mock(side_effect=PatroniError("ConnectionRefusedError")))
+        with pytest.raises(PatroniError):
+            reconcile_member(pod.member, PRIMARY)
+    assert json.loads(pod.member.patroni_file.read_text()) == config
+    reconcile_member(pod.member, PRIMARY)
+    assert pod.member.patroni_file.read_text() == rendered
 
 
 def test_settings_that_postgresql_cannot_read_are_told(pod: Pod):

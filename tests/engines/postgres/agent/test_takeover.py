@@ -56,9 +56,11 @@ class World:
         self.config = self.container.config | {"restapi": {"listen": "*:8008", "authentication": {"username": "patroni", "password": "canary"}}}
         (folder / "patroni.yml").write_text(json.dumps(self.config))
         self.health: Status | None = Status("primary", running=True, streaming=False)
-        self.slept = 0.0
+        self.slept, self.synchronous = 0.0, ""
 
         def query(_self: Psql, sql: str) -> list[list[str]]:
+            if sql == takeover.SYNCHRONOUS:
+                return [[self.synchronous]] if self.synchronous else []
             assert sql == STANDBY
             if isinstance(self.standby, SqlError):
                 raise self.standby
@@ -100,6 +102,15 @@ def test_the_lock_is_renewed_for_a_patroni_that_is_to_come(world: World, capsys:
     assert [list(change) for change in world.api.written] == [["renewTime"]]
     assert (world.folder / CLAIMED).read_text() == world.api.written[0]["renewTime"]
     assert "starting it again" in said(capsys)
+
+
+@pytest.mark.parametrize("names", ['ANY 1 ("pg-1","pg-2")', ""])
+def test_the_new_patroni_finds_for_whom_commits_wait(world: World, names: str):
+    world.synchronous = names
+    assert world.run("claim") == 0
+    config = json.loads((world.folder / "patroni.yml").read_text())
+    assert config["postgresql"]["parameters"].pop("synchronous_standby_names", "") == names
+    assert config == world.config
 
 
 @pytest.mark.parametrize(

@@ -930,7 +930,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+        sos-constructs/agent-digest: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
         sos-constructs/restart-checksum: 6c79a5923ccdd2073e41af6f4e8b86f844f87edc42009f8e7ce0acdd0154b522
       labels:
         app.kubernetes.io/instance: shop
@@ -1133,7 +1133,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1257,7 +1257,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -1330,7 +1330,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: shop-agent-7ae3aca081
+            name: shop-agent-1159048b05
           name: agent-archive
         - configMap:
             defaultMode: 292
@@ -2188,7 +2188,7 @@ spec:
     metadata:
       annotations:
         kubectl.kubernetes.io/default-container: postgres
-        sos-constructs/agent-digest: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+        sos-constructs/agent-digest: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
         sos-constructs/restart-checksum: 8fa26269bb138c7cca5f7bcf60ca391ec3fc27ea75147634af710ee932b14581
       labels:
         app.kubernetes.io/instance: stock
@@ -2391,7 +2391,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -2515,7 +2515,7 @@ spec:
             - name: PYTHONPATH
               value: /opt/sos
             - name: SOS_AGENT_DIGEST
-              value: sha256:7ae3aca0814f8548ef219e730c9d883d3eafdafa182ba2d63e1b2a479c2c6910
+              value: sha256:1159048b05fda277e226f6327f870fb7699ee6bbc1ad30409d7c50047a93fd89
             - name: SOS_AGENT_PORT
               value: "8009"
             - name: SOS_CERTIFICATES_DIR
@@ -2588,7 +2588,7 @@ spec:
           name: agent
         - configMap:
             defaultMode: 292
-            name: stock-agent-7ae3aca081
+            name: stock-agent-1159048b05
           name: agent-archive
         - configMap:
             defaultMode: 292

@@ -45,6 +45,7 @@ LOOK_SECONDS = 0.25
 APART_SECONDS = 2.0
 """Largest difference, in seconds, between the two recorded times of a server's start. From three on, Patroni does not recognize the server."""
 TRIES = 3
+SYNCHRONOUS = "SHOW synchronous_standby_names"
 
 
 def is_held(lock: Lock, own: str) -> bool:
@@ -52,9 +53,10 @@ def is_held(lock: Lock, own: str) -> bool:
     return lock.holder == own and not (lock.released or lock.flagged)
 
 
-def claim(dcs: Dcs, config: dict[str, Any], folder: Path, proc: Path) -> str:
+def claim(dcs: Dcs, config: dict[str, Any], file: Path, proc: Path) -> str:
     """Renew the lock for a Patroni that is about to start. Returns the reason why it was not renewed; empty when it was.
 
+    :param file: Patroni's configuration.
     :raises KubeError: when the API server does not answer.
     :raises SqlError: when PostgreSQL does not answer.
     """
@@ -67,11 +69,25 @@ def claim(dcs: Dcs, config: dict[str, Any], folder: Path, proc: Path) -> str:
             return "the server has ended, or another process of the old Patroni still runs"
         if wrong := cannot_go_on(config, proc):
             return wrong
+        keep_synchronous(config, file)
         with suppress(Conflict):
             write(dcs.kube, renewal := update_leader(lock))
-            write_whole(folder / CLAIMED, str(renewal.annotations["renewTime"]))
+            write_whole(file.parent / CLAIMED, str(renewal.annotations["renewTime"]))
             return ""
     return "the lock keeps changing"
+
+
+def keep_synchronous(config: dict[str, Any], file: Path) -> None:
+    """Write the standbys for which commits wait now into Patroni's configuration.
+
+    A Patroni before 4.0.6 reloads the server that it finds before it knows of ``synchronous_mode``. Without this setting, commits would wait for
+    nobody until its first round, also in strict mode. From then on Patroni ignores it, and the step ``member`` removes it.
+
+    :raises SqlError: when the server does not answer.
+    """
+    if found := of_patroni(config).query(SYNCHRONOUS):
+        config["postgresql"]["parameters"]["synchronous_standby_names"] = found[0][0]
+        write_whole(file, json.dumps(config))
 
 
 def cannot_go_on(config: dict[str, Any], proc: Path) -> str:
@@ -135,7 +151,7 @@ def main(arguments: list[str], kube: Kube, proc: Path = Path("/proc")) -> int:
     try:
         if verb == "claim":
             with limit(CLAIM_SECONDS):
-                wrong = claim(dcs, config, file.parent, proc)
+                wrong = claim(dcs, config, file, proc)
         else:
             wrong = confirm(dcs, config, file.parent)
     except (KubeError, SqlError, TooLong, OSError) as error:

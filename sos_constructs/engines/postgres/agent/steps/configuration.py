@@ -71,6 +71,7 @@ def reconcile_member(member: Member, status: Status) -> None:
     changed = {"patroni": wanted != current, "settings": member.loaded_file.read_text() != digest}
     if any(changed.values()):
         patroni = member.patroni(declared)
+        patroni.status()  # one that does not answer may be starting, and must find what entry/takeover.py has added
         write_whole(member.loaded_file, "")  # empty until Patroni has loaded it, so that a failure is tried again
         write_whole(member.patroni_file, wanted)
         reload(patroni)
