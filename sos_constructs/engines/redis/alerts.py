@@ -46,7 +46,7 @@ AVAILABILITY = (
         expr="(count(redis_up{$cluster} == 1) or vector(0)) < $members",
         lasting="10m",
         severity="warning",
-        summary="Only {{ $value }} of $members members run",
+        summary="Only {{ $value }} of the members run",
         description="The next failure may leave no majority. Then nobody can write.",
         look=(_PODS, _LOG),
         act=("The events of the missing pod say why it does not start, or the logs of its containers `check`, `agent` and `redis`.",),

@@ -948,7 +948,7 @@ spec:
             description: The next failure may leave no majority. Then nobody can write.
             runbook: The events of the missing pod say why it does not start, or the logs of its containers `check`, `agent` and `redis`.
             runbook_url: docs/how-to/runbook.md#sosredismembermissing
-            summary: Only {{ $value }} of $members members run
+            summary: Only {{ $value }} of the members run
         - alert: SosRedisReplicaBehind
           expr: redis_up{namespace="sos-app",redis_cluster="redis"} == 1 and redis_in_sync{namespace="sos-app",redis_cluster="redis"} == 0
           for: 10m
