@@ -9,12 +9,14 @@ from sos_constructs.core import object_names
 from sos_constructs.core.checked import checked_in_use
 from sos_constructs.core.errors import InvalidOption
 from sos_constructs.kube import scheduling
+from sos_constructs.kube.agent_code import DIGEST
 from sos_constructs.kube.parts import annotation_map, copied, fields, items, labels, not_ours
 
 import attrs
 
 ANNOTATIONS_OF_OTHERS = {
     "kubectl.kubernetes.io/default-container": "the main container",
+    DIGEST: "the digest of the agent's code",
     "sos-constructs/restart-checksum": "a checksum",
 }
 LABELS_OF_OTHERS = {

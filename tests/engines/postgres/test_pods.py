@@ -77,6 +77,13 @@ def test_an_anti_affinity_without_a_selector_is_about_these_pods(who: str):
     assert template(given, who)["spec"]["affinity"]["podAntiAffinity"] == expected
 
 
+def test_no_annotation_of_the_library_can_be_given():
+    """The library's would win without a word."""
+    for key in template(PodOptions(), "members")["metadata"]["annotations"]:
+        with pytest.raises(ValueError, match="is set by this library"):
+            install({"pods": PodOptions(annotations={key: "mine"})})
+
+
 def test_values_are_copied():
     labels, taint = {"team": "sos"}, {"operator": "Exists"}
     given = PodOptions(labels=labels, tolerations=[taint])
