@@ -147,6 +147,3 @@ def check_spread(option: str, value: object) -> None:
     for pair in pairs:
         if pairs.count(pair) > 1:
             raise InvalidOption(option, pair[0], f"stands twice with whenUnsatisfiable {pair[1]!r}; the API server takes one of each")
-
-
-__all__ = ["LABEL_SELECTOR", "affinity", "check_spread", "toleration", "topology_spread"]
