@@ -53,3 +53,14 @@ def containers(pod: Manifest) -> Iterator[Manifest]:
     """Of every kind: init, ordinary, ephemeral."""
     for field in ("initContainers", "containers", "ephemeralContainers"):
         yield from pod["spec"].get(field, ())
+
+
+def handlers(container: Manifest) -> Iterator[Manifest]:
+    """Its probes and hooks."""
+    yield from (value for field, value in container.items() if field.endswith("Probe"))
+    yield from container.get("lifecycle", {}).values()
+
+
+def commands(container: Manifest) -> Iterator[list[str]]:
+    """All that the kubelet executes in it."""
+    yield from (each["command"] for each in (container, *(handler.get("exec", {}) for handler in handlers(container))) if "command" in each)

@@ -84,3 +84,37 @@ def test_rights_are_given_to_accounts_that_pods_use():
         for binding in (each for each in there if each["kind"] == "RoleBinding"):
             assert {subject["name"] for subject in binding["subjects"]} <= accounts, path
             assert binding["roleRef"]["name"] in roles, path
+
+
+@pytest.mark.parametrize("path", FILES, ids=lambda path: path.relative_to(ROOT).as_posix())
+def test_members_keep_their_names_and_the_primary_its_clients_while_they_are_not_ready(path: Path):
+    """A restarting sidecar makes a pod not ready. A replica that is not ready may lack data."""
+    services = {each["metadata"]["name"]: each["spec"] for each in objects(path) if each["kind"] == "Service"}
+    for members in (each for each in objects(path) if each["kind"] == "StatefulSet"):
+        headless = services[members["spec"]["serviceName"]]
+        assert (headless["clusterIP"], headless["publishNotReadyAddresses"]) == ("None", True)
+    for name, service in services.items():
+        if role := service["selector"].get("role"):
+            assert service.get("publishNotReadyAddresses", False) is (role == "primary"), name
+
+
+@pytest.mark.parametrize("path", FILES, ids=lambda path: path.relative_to(ROOT).as_posix())
+def test_a_drain_takes_one_of_several_members_and_is_not_blocked_by_a_single_one(path: Path):
+    budgets = [each["spec"]["selector"] for each in objects(path) if each["kind"] == "PodDisruptionBudget"]
+    for members in (each["spec"] for each in objects(path) if each["kind"] == "StatefulSet"):
+        assert (members["selector"] in budgets) is (members["replicas"] > 1)
+
+
+def test_a_port_of_a_service_is_called_like_the_port_that_it_leads_to():
+    """SRV records and service meshes go by that name."""
+    for name, manifest in distinct():
+        if manifest["kind"] == "Service" and manifest["spec"]["selector"].get("app.kubernetes.io/name") in ("postgres", "redis"):
+            assert all(port["name"] == port["targetPort"] for port in manifest["spec"]["ports"]), name
+
+
+def test_pods_keep_away_from_their_own_kind_and_no_other():
+    """To Kubernetes a term without a selector is about no pod, and one with an empty selector about all."""
+    for name, manifest in distinct():
+        if manifest["kind"] in ("StatefulSet", "Deployment") and "affinity" in (pod := manifest["spec"]["template"]["spec"]):
+            terms = [each.get("podAffinityTerm", each) for kind in pod["affinity"]["podAntiAffinity"].values() for each in kind]
+            assert all(term["labelSelector"] == manifest["spec"]["selector"] for term in (*terms, *pod["topologySpreadConstraints"])), name
