@@ -14,26 +14,14 @@ from sos_constructs.observe.prometheus import PrometheusOperator
 import pytest
 
 from tests.engines.postgres.example import spec
+from tests.kube.policies import admits
 
 MEMBER = {"app.kubernetes.io/instance": "postgres", "app.kubernetes.io/name": "postgres"}
 
 
 def allowed(direction: str, pod: dict[str, str], namespace: str, port: int, protocol: str = "TCP", **options: Any) -> bool:
     """Whether the policy of ``sos-app`` lets a member talk with a pod."""
-    policy = network_policy(spec(**options))["spec"]
-    return any(
-        any(p == {"port": port, "protocol": protocol} for p in rule["ports"])
-        and (("to" not in rule and "from" not in rule) or any(matches(peer, pod, namespace) for peer in rule.get("from", rule.get("to"))))
-        for rule in policy[direction]
-    )
-
-
-def matches(peer: dict[str, Any], pod: dict[str, str], namespace: str) -> bool:
-    place = peer.get("namespaceSelector")
-    if not (namespace == "sos-app" if place is None else place["matchLabels"] == {"kubernetes.io/metadata.name": namespace}):
-        return False
-    labels: dict[str, str] = peer.get("podSelector", {}).get("matchLabels", {})
-    return labels.items() <= pod.items()
+    return admits(network_policy(spec(**options)), direction, pod, namespace, port, protocol)
 
 
 @pytest.mark.parametrize(
@@ -113,6 +101,16 @@ def test_egress():
     assert all(allowed("egress", {}, "kube-system", 53, protocol) for protocol in ("TCP", "UDP"))
     assert all(allowed("egress", {}, "default", port) for port in (443, 6443))
     assert not any(allowed("egress", {"app": "any"}, "sos-app", port) for port in (22, 80, 5432, 8008, 9187))
+
+
+@pytest.mark.parametrize("port", [443, 6443, 6444, 8443, 16443], ids=["clouds", "kubeadm", "k3s", "minikube", "MicroK8s"])
+def test_members_reach_the_api_server_of_every_distribution(port: int):
+    assert allowed("egress", {}, "default", port)
+
+
+@pytest.mark.parametrize(("namespace", "port"), [("kube-system", 53), ("openshift-dns", 5353)])
+def test_members_resolve_names_where_nobody_said_where(namespace: str, port: int):
+    assert all(allowed("egress", {}, namespace, port, protocol) for protocol in ("TCP", "UDP"))
 
 
 def test_it_holds_for_the_members_in_both_directions():

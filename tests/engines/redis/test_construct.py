@@ -74,6 +74,10 @@ def test_pods_are_valid_under_pod_security_restricted(name: str):
         assert container["securityContext"]["readOnlyRootFilesystem"]
 
 
+def test_every_object_is_in_the_namespace_that_is_given_and_not_in_the_charts():
+    assert {each["metadata"]["namespace"] for each in manifests(**EVERYTHING, namespace="shop")} == {"shop"}
+
+
 def test_no_service_finds_a_pod_that_the_agents_have_not_labelled():
     made = manifests()
     labels = one(made, "StatefulSet")["spec"]["template"]["metadata"]["labels"]
