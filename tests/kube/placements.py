@@ -9,6 +9,12 @@ REQUIRED, PREFERRED = (f"{how}DuringSchedulingIgnoredDuringExecution" for how in
 APP = {"matchLabels": {"app": "a"}}
 ZONE = {"topologyKey": "zone"}
 SPREAD = {**ZONE, "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
+NAME = {"key": "metadata.name", "operator": "In", "values": ["a"]}
+
+
+def incomplete(whole: Spec) -> list[Spec]:
+    """Without one field each."""
+    return [{key: value for key, value in whole.items() if key != missing} for missing in whole]
 
 
 def tolerates(**fields: object) -> Spec:
@@ -46,6 +52,7 @@ def spread(*changes: Spec) -> Spec:
 TAKEN = [
     tolerates(operator="Exists"),
     tolerates(key="a", value="b"),
+    tolerates(operator="Exists", value=""),
     *(tolerates(key="a", operator="Equal", value="", effect=effect) for effect in ("NoSchedule", "PreferNoSchedule")),
     *(tolerates(key="a", effect="NoExecute", tolerationSeconds=seconds) for seconds in (-1, 30)),
     *(make(operator, "a") for make in (node, named, selects) for operator in ("In", "NotIn")),
@@ -69,6 +76,9 @@ REFUSED = [
     *(node("Gt", *values) for values in ((), ("1", "2"), ("-1",))),
     selects("Gt", "4"),
     named("In", "a", "b"),
+    *(nodes({REQUIRED: {"nodeSelectorTerms": [{field: [part]}]}}) for field in ("matchExpressions", "matchFields") for part in incomplete(NAME)),
+    nodes({PREFERRED: [{"preference": {}}]}),
+    apart(weight=1),
     named("In", "a", key="spec.name"),
     nodes({REQUIRED: {}}),
     nodes({REQUIRED: {"nodeSelectorTerms": []}}),

@@ -106,7 +106,7 @@ def test_rules_speak_of_this_installation_only() -> None:
     found = rules(manifest)
     for rule in found.values():
         assert 'namespace="shop"' in rule["expr"]
-        assert not re.search(r"\$(cluster|members|volumes|cronjob|backup_age|renewal|poolers|wait)", json.dumps(rule))
+        assert not re.search(r"\$(?!labels|value)[a-z]", json.dumps(rule))
     assert found["SosPostgresNoLeader"]["expr"].count('postgres_cluster="orders"') == 2
     assert found["SosPostgresMemberDown"]["expr"].endswith("< 5")
     assert 'persistentvolumeclaim=~"data-orders-[0-9]+"' in found["SosPostgresVolumeFull"]["expr"]
@@ -183,6 +183,12 @@ def test_the_poolers_numbers_are_those_of_its_options() -> None:
     assert found["SosPostgresPoolerPodDown"]["expr"].endswith("< 3")
     assert found["SosPostgresPoolerClientsWait"]["expr"].endswith("> 60 / 2")
     assert "* (3 - 1)) > 0.8" in found["SosPostgresPoolerClientsHigh"]["expr"]
+
+
+def test_a_backup_and_a_drill_are_late_when_the_reference_says_so() -> None:
+    found = rules(prometheus_rule(spec(backup=Backup(store=BUCKET, schedule="0 1 * * *", drill=Drill(schedule="0 5 * * 0"))), PrometheusOperator()))
+    assert f"> {(24 + 2) * 3600} or" in found["SosPostgresBackupOverdue"]["expr"], "schedule + 2h"
+    assert found["SosPostgresBackupUnproven"]["expr"].endswith(f"> {(7 + 1) * 86400}"), "drill.schedule + 1d"
 
 
 def test_no_alert_is_without_a_case() -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import Any
 
-from sos_constructs.engines.postgres import exporter, tuning
+from sos_constructs.engines.postgres import configmaps, exporter, tuning
 from sos_constructs.engines.postgres import names as n
 from sos_constructs.engines.postgres.agent.entry import __main__ as entry
 from sos_constructs.engines.postgres.databases import Database
@@ -173,6 +173,13 @@ def test_profiles_decide_image_and_user():
     assert {c["image"] for name, c in containers(image=profile).items() if name != "postgres-exporter"} == {"registry.example/pg:15.8"}
 
 
+def test_programs_that_look_their_user_up_find_it():
+    """initdb and libpq ask /etc/passwd for the pod's uid, which the image may not know."""
+    for name in ("render", "postgres", "agent"):
+        (mount,) = (each for each in containers()[name]["volumeMounts"] if each["mountPath"] == "/etc/passwd")
+        assert f":{pod()['securityContext']['runAsUser']}:" in configmaps.config(spec())["data"][mount["subPath"]]
+
+
 def test_requests_and_limits_of_the_requirement():
     assert containers()["postgres"]["resources"] == {"limits": {"cpu": "2", "memory": "4Gi"}, "requests": {"cpu": "500m", "memory": "1Gi"}}
     assert containers()["postgres-exporter"]["resources"] == {"limits": {"cpu": "200m", "memory": "256Mi"}, "requests": {"cpu": "50m", "memory": "64Mi"}}
@@ -215,7 +222,15 @@ def test_probes_follow_the_timing(ttl: int, loop_wait: int, retry: int):
     assert ttl <= patience["readinessProbe"] < ttl + loop_wait, "out of the Services when the lock expires, not before"
     assert patience["livenessProbe"] >= 3 * ttl, "a member that only lost the API server is not killed"
     assert patience["startupProbe"] >= patience["livenessProbe"]
+    assert patience["livenessProbe"] < 3 * ttl + loop_wait, "one that hangs is"
+    assert all(made[kind]["timeoutSeconds"] >= max(2, loop_wait - 1) for kind in paths), "a busy Patroni has until the next probe"
     assert all(made[kind]["timeoutSeconds"] <= max(2, made[kind]["periodSeconds"]) for kind in paths)
+
+
+def test_probes_ask_patroni_where_it_listens():
+    made = containers()["postgres"]
+    ports = {port["name"]: port["containerPort"] for port in made["ports"]}
+    assert {ports[made[kind]["httpGet"]["port"]] for kind in ("startupProbe", "livenessProbe", "readinessProbe")} == {n.PATRONI_PORT}
 
 
 def test_sidecars_can_never_take_the_database_out_of_its_services():
@@ -313,6 +328,13 @@ def test_what_a_running_member_takes_over(options: dict[str, Any]):
 def test_what_needs_new_pods(options: dict[str, Any]):
     """Memory changes shared_buffers; another user is in the passwd file, which is mounted by subPath and never updated."""
     assert checksum(**options) != checksum()
+
+
+@pytest.mark.parametrize("part", ["statefulset.passwd", "patroni.restart_parts"])
+def test_each_file_that_is_read_once_needs_new_pods_by_itself(part: str, monkeypatch: pytest.MonkeyPatch):
+    before = checksum()
+    monkeypatch.setattr(f"sos_constructs.engines.postgres.{part}", lambda _spec: "other")
+    assert checksum() != before
 
 
 def test_changed_exporter_queries_need_new_pods(monkeypatch: pytest.MonkeyPatch):

@@ -44,3 +44,15 @@ def test_the_same_size_written_in_another_way_is_no_growth():
 def test_no_claim_shrinks(size: str):
     with pytest.raises(ValueError, match=r"must be at most storage='[0-9]+Gi?': Kubernetes lets no claim shrink"):
         storage.check_storage(spec(storage=size, storage_template="50Gi"))
+
+
+def test_a_template_has_at_least_the_size_that_storage_needs():
+    storage.check_storage(spec(storage_template="1Gi"))
+    with pytest.raises(ValueError, match=r"^storage_template='1023Mi' must be at least 1Gi"):
+        storage.check_storage(spec(storage_template="1023Mi"))
+
+
+@pytest.mark.parametrize("option", ["storage", "storage_template"])
+def test_a_size_that_is_none_is_named(option: str):
+    with pytest.raises(ValueError, match=rf"^{option}='10GB' "):
+        storage.check_storage(spec(**{"storage_template": "1Gi", option: "10GB"}))

@@ -52,6 +52,15 @@ def test_certificate_for_cert_manager():
     assert found["spec"]["privateKey"]["rotationPolicy"] == "Always"
 
 
+def test_cert_manager_is_asked_for_a_certificate_that_members_can_use_at_both_ends():
+    (found,) = [each for each in manifests(spec(tls=CertManager(issuer="ca"))) if each["kind"] == "Certificate"]
+    assert found["spec"]["issuerRef"]["kind"] == "Issuer", "the one of this namespace"
+    assert {"server auth", "client auth", "digital signature"} <= set(found["spec"]["usages"])
+    key = found["spec"]["privateKey"]
+    assert (key["algorithm"], key.get("size", 256)) in {("ECDSA", 256), ("ECDSA", 384)}, "curves that cert-manager and every client know"
+    assert found["spec"]["secretTemplate"]["labels"] == found["metadata"]["labels"], "who deletes by label finds the Secret too"
+
+
 def test_nobody_else_is_asked_for_a_certificate():
     for option in (CertificateSecret(), CertificateSecret(name="corporate"), None):
         assert not [each for each in manifests(spec(tls=option)) if each["kind"] == "Certificate"]
