@@ -76,7 +76,7 @@ golden: $(VENV)/.test ## Rewrite the reviewed YAML in tests/; look at the diff b
 	@$(BIN)/python -m pytest -q --update-golden --ignore=tests/review/test_graph_drawn.py
 	@$(BIN)/python -m pytest -q --update-golden tests/review/test_graph_drawn.py # it draws the others
 
-mutants: $(VENV)/.test ## Put small faults into what builds manifests, and count those that tests notice (an hour for 100)
+mutants: $(VENV)/.test ## Put small faults into what builds manifests, and count those that tests notice (15 to 25 minutes for 100)
 	@$(BIN)/python -m tools.mutants $(MUTANTS_ARGS)
 
 graph: $(VENV)/.test ## Rewrite the pages and pictures below docs/ that are made of something else
