@@ -217,8 +217,10 @@ _KINDS = {
     **{word.lower(): word for word in ("ConfigMap", "CronJob", "Deployment", "Event", "ExternalSecret", "Job", "Namespace", "NetworkPolicy", "Pod")},
     **{word.lower(): word for word in ("PodDisruptionBudget", "PriorityClass", "Role", "RoleBinding", "Secret", "Service", "ServiceAccount", "StatefulSet")},
     **{word.lower(): word for word in ("Certificate", "PodMonitor", "PrometheusRule")},
+    "crd": "CustomResourceDefinition",
     "deploy": "Deployment",
     "pvc": "PersistentVolumeClaim",
+    "sc": "StorageClass",
 }
 _OF_PATRONI = {("role", "primary"), ("role", "replica")}
 """Labels that no manifest has: Patroni sets them on its own pod."""
