@@ -36,7 +36,7 @@ def test_a_patroni_that_is_killed_does_not_cost_its_server(installation: Install
 
 def times_asynchronous(installation: Installation, pod: str) -> int:
     """How often the server has logged that it lost the names of its standbys."""
-    return kube.kubectl("logs", "-n", installation.namespace, pod, "-c", "postgres").count(r'parameter \"synchronous_standby_names\" removed')
+    return kube.kubectl("logs", "-n", installation.namespace, pod, "-c", "postgres").count(r"parameter \"synchronous_standby_names\" removed")
 
 
 @pytest.mark.release
