@@ -58,7 +58,7 @@ class Steps:
 
     def pytest_runtestloop(self, session: pytest.Session) -> bool:
         seconds = {}
-        for step in session.config.getoption("--step"):
+        for step in session.config.option.step:
             began = time.monotonic()
             self._run(session, WRITERS if step == WRITE else [step], snapshots=step == WRITE)
             if step == WRITE and (self.failed or subprocess.run([sys.executable, "-m", "tools.synth"], check=False).returncode):
@@ -66,7 +66,7 @@ class Steps:
             seconds[step] = time.monotonic() - began
             if self.failed:
                 break
-        session.config.getoption("--outcome").write_text(json.dumps({"failed": self.failed[:1], "seconds": seconds}), "utf-8")
+        session.config.option.outcome.write_text(json.dumps({"failed": self.failed[:1], "seconds": seconds}), "utf-8")
         return True
 
     def _run(self, session: pytest.Session, paths: Sequence[str], *, snapshots: bool) -> None:
